@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { minutes } from '../core/values/millis.ts';
 import { ListResponseSchema } from '../talos/gen/cosi/resource/state_pb.ts';
 import { createClientKeys, renderSecretsFile, renderTalosconfig } from '../talos/index.ts';
-import { createAuthority } from '../talos/keys/certificates/certificate.ts';
+import { createCa } from '../talos/keys/certificates/certificate.ts';
 import type { TalosSecrets } from '../talos/keys/secrets/talos-secrets.ts';
 import { leakFinder } from '../talos/testing/find-leaks.ts';
 import { serveTalos, type TalosServer, type TalosServerOptions } from '../talos/testing/serve-talos.ts';
@@ -153,7 +153,7 @@ describe('bad input', () => {
     });
 
     it('rejects a response from a node of another cluster', async () => {
-      const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, world);
+      const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, world);
       await serve({ authority });
       expect(await look()).toMatch(/127\.108\.0\.1:50000 is not of this cluster, its certificate is not ours/);
     });

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { CliWorld } from '../test/fakes/cli-world.ts';
 import { actions } from '../ui/pages/keys/actions.ts';
 import { examples } from './commands/examples.ts';
-import { createProgram, leavesOf } from './create-program.ts';
+import { createProgram, leafCommands } from './create-program.ts';
 import { runCli } from './run-cli.ts';
 
 const create = (word?: string) =>
   createProgram({ world: new CliWorld(), typed: '', end: () => undefined }, '1.2.3', word);
-const paths = leavesOf(create()).map(({ path }) => path);
+const paths = leafCommands(create()).map(({ path }) => path);
 const lists = [
   'get machines',
   'get racks',
@@ -34,7 +34,7 @@ describe('the command line', () => {
         .match(/"[^"]*"|\S+/g) ?? []
     ).map((word) => word.replaceAll('"', ''));
     const program = create();
-    for (const { command } of leavesOf(program)) command.action(() => undefined);
+    for (const { command } of leafCommands(program)) command.action(() => undefined);
     await expect(program.parseAsync(words, { from: 'user' })).resolves.toBeDefined();
   });
 
@@ -45,7 +45,7 @@ describe('the command line', () => {
       const line = words({ machines: takes === 'many' ? ['cp-1', 'cp-2'] : ['cp-1'], rackFile: 'lab.yaml', row });
       const typed = [...(wantsReason ? line.with(-1, 'why') : line), ...(onlyReads ? ['--state', 'here'] : [])];
       const program = create();
-      for (const { command } of leavesOf(program)) command.action(() => undefined);
+      for (const { command } of leafCommands(program)) command.action(() => undefined);
       await expect(program.parseAsync(typed, { from: 'user' })).resolves.toBeDefined();
     },
   );
@@ -67,14 +67,14 @@ describe('the command line', () => {
   });
 
   it('offers the same five output formats for every list', () => {
-    for (const { command, path } of leavesOf(create()).filter((one) => lists.includes(one.path))) {
+    for (const { command, path } of leafCommands(create()).filter((one) => lists.includes(one.path))) {
       const output = command.options.find(({ short }) => short === '-o');
       expect([path, output?.argChoices]).toEqual([path, ['table', 'wide', 'json', 'yaml', 'name']]);
     }
   });
 
   it('takes the rack file as an optional last argument', () => {
-    for (const { command, path } of leavesOf(create())) {
+    for (const { command, path } of leafCommands(create())) {
       const names = command.registeredArguments.map((argument) => argument.name());
       if (names.includes('rack-file')) expect([path, names.indexOf('rack-file')]).toEqual([path, names.length - 1]);
       expect(command.registeredArguments.filter((one) => one.name() === 'rack-file' && one.required)).toEqual([]);

@@ -39,7 +39,7 @@ import { addPowerCommand } from './commands/power/power-command.ts';
 import { addRackCommand } from './commands/power/rack-command.ts';
 import { addStorageCommand } from './commands/storage/storage-command.ts';
 import { addCheckCommand } from './commands/upgrade/check-command.ts';
-import { addOrderCommands } from './commands/upgrade/order-command.ts';
+import { addControlCommands } from './commands/upgrade/order-command.ts';
 import { addRollbackCommand } from './commands/upgrade/rollback-command.ts';
 import { addUpgradeCommand } from './commands/upgrade/upgrade-command.ts';
 import { addVersionCommand } from './commands/version-command.ts';
@@ -71,11 +71,11 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     upgrade: addUpgradeCommand,
     check: addCheckCommand,
     rollback: addRollbackCommand,
-    pause: addOrderCommands,
-    resume: addOrderCommands,
-    abort: addOrderCommands,
-    lock: addOrderCommands,
-    unlock: addOrderCommands,
+    pause: addControlCommands,
+    resume: addControlCommands,
+    abort: addControlCommands,
+    lock: addControlCommands,
+    unlock: addControlCommands,
     node: addNodeCommand,
     reset: addResetCommand,
     wipe: addWipeCommand,
@@ -134,7 +134,7 @@ export function createProgram(cli: Cli, version: string, word = ''): Command {
   const typed = Object.values(groups).find((group) => Object.hasOwn(group, word))?.[word];
   if (typed === undefined) addAll(program, cli);
   else typed(program, cli);
-  for (const { command, path } of leavesOf(program)) {
+  for (const { command, path } of leafCommands(program)) {
     command
       .option('-q, --quiet', 'print only errors and requested data')
       .option('-v, --verbose', 'print every event and the underlying causes of errors')
@@ -156,7 +156,7 @@ function addAll(program: Command, cli: Cli): void {
 }
 
 /** Returns the runnable commands, each with its full command path. */
-export const leavesOf = (
+export const leafCommands = (
   command: Command,
   path = '',
 ): readonly { readonly command: Command; readonly path: string }[] =>
@@ -164,7 +164,7 @@ export const leavesOf = (
     .filter((one) => one.name() !== 'complete')
     .flatMap((one) => {
       const words = `${path} ${one.name()}`.trim();
-      return one.commands.length === 0 ? [{ command: one, path: words }] : leavesOf(one, words);
+      return one.commands.length === 0 ? [{ command: one, path: words }] : leafCommands(one, words);
     });
 
 /** Appended to every help page. docs/exit-codes.md has the details. */

@@ -26,8 +26,8 @@ if (positionals.some((word) => word !== 'upgrade')) {
   process.exit(4);
 }
 /** On a terminal the user is prompted, as with a real rack. */
-const isSeated = process.stdin.isTTY && process.stdout.isTTY && !values.json;
-const isTold = values.json ? ['-o', 'json'] : [];
+const isInteractive = process.stdin.isTTY && process.stdout.isTTY && !values.json;
+const outputFlags = values.json ? ['-o', 'json'] : [];
 /** An upgrade watches each machine for 30 s, so its demo uses fewer machines and a faster clock shared with the CLI. */
 const speed = 20;
 const upgraded = { controlPlanes: 3, workers: 1 };
@@ -35,15 +35,15 @@ const time = positionals.length === 0 ? undefined : shareTime({ speed });
 const here = fileURLToPath(new URL('.', import.meta.url));
 const ports = { dhcp: 16067, proxyDhcp: 16411, tftp: 16069, http: 16080 };
 
-const rack = await switchOn();
+const rack = await startDemoRack();
 const folder = await mkdtemp(join(tmpdir(), 'rackwright-demo-'));
 /** The demo has its own state and config directories, separate from those of real racks. */
-const places = { XDG_STATE_HOME: join(folder, 'state'), XDG_CONFIG_HOME: join(folder, 'config') };
+const xdgDirectories = { XDG_STATE_HOME: join(folder, 'state'), XDG_CONFIG_HOME: join(folder, 'config') };
 // Signals also reach the CLI, which finishes its in-flight steps. The rack must stay up until it has exited.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 try {
   process.exitCode = await (time === undefined ? runUp() : runUpgrade());
-  if (values.keep && process.exitCode !== 130) await stayOn();
+  if (values.keep && process.exitCode !== 130) await keepRunning();
   else if (!values.json) {
     // The CLI has printed next steps as for a real rack, but they will not work once the simulation stops.
     console.log(
@@ -57,7 +57,7 @@ try {
   await rm(folder, { recursive: true, force: true });
 }
 
-async function switchOn(): Promise<SimRack> {
+async function startDemoRack(): Promise<SimRack> {
   const bootServer = {
     address: '127.0.0.1',
     dhcpPort: ports.dhcp,
@@ -81,12 +81,17 @@ async function switchOn(): Promise<SimRack> {
 
 async function runUp(): Promise<number> {
   await writeRackFile('v1.13.9', ['node-1', 'node-3']);
-  const installed = await run(['up', 'rack.yaml', ...(isSeated ? [] : ['--yes', '--confirm', 'demo']), ...isTold]);
+  const installed = await run([
+    'up',
+    'rack.yaml',
+    ...(isInteractive ? [] : ['--yes', '--confirm', 'demo']),
+    ...outputFlags,
+  ]);
   if (installed !== 0) return installed;
   await startLinstor(await readFile(join(folder, 'demo.kubeconfig'), 'utf8'));
   if (!values.json)
     console.log('\nA simulated LINSTOR is running. Creating storage pools on two empty disks and testing a volume.\n');
-  return run(['storage', 'apply', 'rack.yaml', ...(isSeated ? [] : ['--yes']), ...isTold]);
+  return run(['storage', 'apply', 'rack.yaml', ...(isInteractive ? [] : ['--yes']), ...outputFlags]);
 }
 
 async function runUpgrade(): Promise<number> {
@@ -97,7 +102,7 @@ async function runUpgrade(): Promise<number> {
   if (installed !== 0) return installed;
   await writeRackFile(to);
   if (!values.json) console.log(`The rack file now specifies ${to}. The simulated clock runs at ${speed}x speed.\n`);
-  return run(['upgrade', 'rack.yaml', ...(isSeated ? [] : ['--yes']), ...isTold]);
+  return run(['upgrade', 'rack.yaml', ...(isInteractive ? [] : ['--yes']), ...outputFlags]);
 }
 
 async function writeRackFile(talosVersion: string, pooled: readonly string[] = []): Promise<void> {
@@ -117,7 +122,7 @@ async function run(argv: readonly string[]): Promise<number> {
       : [join(here, 'demo/simulated-rackwright.js'), '--'];
   const command = spawn(process.execPath, [...program, ...argv, ...clock], {
     cwd: folder,
-    env: { ...process.env, ...places },
+    env: { ...process.env, ...xdgDirectories },
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
   });
   time?.join(command);
@@ -126,10 +131,12 @@ async function run(argv: readonly string[]): Promise<number> {
 }
 
 /** Keeps the rack running until interrupted, and prints how to use it from a second terminal. */
-async function stayOn(): Promise<void> {
+async function keepRunning(): Promise<void> {
   const left = Promise.race((['SIGINT', 'SIGTERM', 'SIGHUP'] as const).map((signal) => once(process, signal)));
   const access = { KUBECONFIG: join(folder, 'demo.kubeconfig'), TALOSCONFIG: join(folder, 'demo.talosconfig') };
-  const exports = Object.entries({ ...places, ...access }).map(([name, value]) => `export ${name}='${value}'\n`);
+  const exports = Object.entries({ ...xdgDirectories, ...access }).map(
+    ([name, value]) => `export ${name}='${value}'\n`,
+  );
   const command = `rackwright() { '${process.execPath}' '${join(here, 'rackwright.js')}' "$@"; }\n`;
   await writeFile(join(folder, 'enter'), `cd '${folder}'\n${exports.join('')}${command}`);
   console.log(`

@@ -1,15 +1,15 @@
-import { foldersIn } from './adapters/files/folders-in.ts';
+import { listDirectories } from './adapters/files/folders-in.ts';
 import { largeFilesFor } from './adapters/files/large-files.ts';
-import { lockDirectory, writerOf } from './adapters/files/lock-directory.ts';
+import { findLockHolder, lockDirectory } from './adapters/files/lock-directory.ts';
 import { filesFor } from './adapters/files/node-files.ts';
-import { findCaller } from './adapters/host/find-caller.ts';
+import { findSudoUser } from './adapters/host/find-caller.ts';
 import { nodeClock } from './adapters/host/node-clock.ts';
 import { nodeNetwork } from './adapters/host/node-network.ts';
 import { nodeRandom } from './adapters/host/node-random.ts';
 import { readHost } from './adapters/host/read-host.ts';
 import type { World } from './session/world.ts';
 
-const caller = findCaller(process.env, process.getuid?.());
+const caller = findSudoUser(process.env, process.getuid?.());
 
 /** The production adapters. Those that few commands use are loaded lazily. */
 export const nodeWorld: World = {
@@ -25,8 +25,7 @@ export const nodeWorld: World = {
   runProgram: async (call, signal) =>
     (await import('./adapters/host/run-program.ts')).runProgramFor(caller)(call, signal),
   largeFiles: largeFilesFor(caller),
-  inScratchFolder: async (use) =>
-    (await import('./adapters/files/in-scratch-folder.ts')).inScratchFolderFor(caller)(use),
+  inScratchFolder: async (use) => (await import('./adapters/files/in-scratch-folder.ts')).tempDirectoryFor(caller)(use),
   // Under sudo, look for state, secrets and configs in the invoking user's home.
   env: caller === undefined ? process.env : { ...process.env, HOME: caller.home },
   workingDirectory: process.cwd(),
@@ -41,9 +40,9 @@ export const nodeWorld: World = {
   get input() {
     return process.stdin;
   },
-  foldersIn,
+  foldersIn: listDirectories,
   lock: (directory) => lockDirectory(directory, caller),
-  writerOf,
+  writerOf: findLockHolder,
   onInterrupt(callback) {
     const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
     const onSignal = (signal: NodeJS.Signals) => callback(signal === 'SIGTERM');
@@ -53,7 +52,7 @@ export const nodeWorld: World = {
     };
   },
   interruptKey: async () => (await import('./adapters/host/interrupt-key.ts')).interruptKey(),
-  runHere: async (words) => (await import('./adapters/host/run-here.ts')).runHere(words),
+  runHere: async (words) => (await import('./adapters/host/run-here.ts')).runInTerminal(words),
   openThread: async (module) => (await import('./adapters/host/open-thread.ts')).openThread(module),
   exit: (code) => process.exit(code),
 };

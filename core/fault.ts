@@ -7,7 +7,7 @@
 export type FaultKind = 'operator' | 'environment' | 'bug';
 
 /** The location of a fault in the operator's input. `line` and `column` start at 1. */
-export interface Place {
+export interface SourceLocation {
   readonly file: string;
   readonly path: string;
   readonly line?: number;
@@ -37,7 +37,7 @@ export class Fault extends Error {
   readonly exitCode: ExitCode;
   readonly state: string;
   readonly remedy: string;
-  readonly places: readonly Place[];
+  readonly places: readonly SourceLocation[];
 
   constructor(fields: {
     code: string;
@@ -46,7 +46,7 @@ export class Fault extends Error {
     title: string;
     state: string;
     remedy: string;
-    places: readonly Place[];
+    places: readonly SourceLocation[];
     cause?: unknown;
   }) {
     super(fields.title, fields.cause === undefined ? undefined : { cause: fields.cause });
@@ -76,7 +76,7 @@ const defined = new Set<string>();
 export function defineFault<Details>(code: string, definition: FaultDefinition<Details>) {
   if (defined.has(code)) throw new Error(`fault ${code} is defined twice`);
   defined.add(code);
-  return (details: Details, more: { cause?: unknown; places?: readonly Place[] } = {}): Fault =>
+  return (details: Details, more: { cause?: unknown; places?: readonly SourceLocation[] } = {}): Fault =>
     new Fault({
       code,
       kind: definition.kind,

@@ -144,7 +144,7 @@ export interface HttpCall {
   readonly anyCertificate?: true;
 }
 
-export interface HttpAnswer {
+export interface HttpResult {
   readonly status: number;
   /** Names in lower case. */
   readonly headers: Readonly<Record<string, string>>;
@@ -153,7 +153,7 @@ export interface HttpAnswer {
 }
 
 /** Makes an HTTP request for a small response. Rejects with `platform/http-unanswered` after a short timeout. */
-export type AskHttp = (call: HttpCall, signal: AbortSignal) => Promise<HttpAnswer>;
+export type FetchHttp = (call: HttpCall, signal: AbortSignal) => Promise<HttpResult>;
 
 /** A request to a server identified by a pinned certificate, such as a BMC. */
 export interface PinnedCall {
@@ -171,13 +171,13 @@ export interface PinnedCall {
  * redirects. Faults: `platform/certificate-unknown`, which names the presented certificate, and
  * `platform/http-unanswered`.
  */
-export type AskPinned = (call: PinnedCall, signal: AbortSignal) => Promise<HttpAnswer>;
+export type FetchPinned = (call: PinnedCall, signal: AbortSignal) => Promise<HttpResult>;
 
 /**
  * Probes a closed UDP port with a datagram of this size. `refused`: the host rejected it, which proves that it arrived.
  * `silent`: no response. Never rejects.
  */
-export type KnockUdp = (to: Endpoint, sizeBytes: number, signal: AbortSignal) => Promise<'refused' | 'silent'>;
+export type ProbeUdp = (to: Endpoint, sizeBytes: number, signal: AbortSignal) => Promise<'refused' | 'silent'>;
 
 /** A request whose body or response is too large for memory. */
 export interface HttpDownloadCall {

@@ -2,7 +2,7 @@ import type { ExitCode } from '../core/fault.ts';
 import type { PlanView } from '../core/plan/plan-view.ts';
 import { type Millis, renderDuration } from '../core/values/millis.ts';
 import { spanBetween } from '../core/values/timestamp.ts';
-import { giveFingerprints } from '../rack/file/give-fingerprints.ts';
+import { withFingerprints } from '../rack/file/give-fingerprints.ts';
 import type { Approval } from '../rack/run/approve-plan.ts';
 import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { operate } from '../rack/run/operate.ts';
@@ -11,9 +11,9 @@ import { servingPlatform } from './artifact/serving-platform.ts';
 import { ensureOverride } from './checks/override.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
-import { handedOff, unpreparedPlan, wholeInstall } from './plan/whole-install.ts';
+import { fullInstall, handOffOutcome, unpreparedPlan } from './plan/whole-install.ts';
 import { comparePlans } from './plan-file/compare-plans.ts';
-import { type PlanFile, planAge } from './plan-file/plan-file.ts';
+import { type PlanFile, stalePlanAge } from './plan-file/plan-file.ts';
 import { factsChanged, planOfOtherRack, rackFileChanged } from './plan-file/plan-file-faults.ts';
 import { rackFileDigest } from './run-plan-install.ts';
 
@@ -32,7 +32,7 @@ export interface ApplyOptions extends RackOptions {
  */
 export const runApply = (options: ApplyOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(
-    { ...options, rackFile: giveFingerprints(options.rackFile, comparedIn(options.file.plan)) },
+    { ...options, rackFile: withFingerprints(options.rackFile, comparedIn(options.file.plan)) },
     ports,
     (complete) => servingPlatform(applyJob(complete)),
     options.discoveryTimeout,
@@ -65,19 +65,19 @@ function applyJob(options: ApplyOptions): RackJob {
     },
     async propose(open) {
       const age = spanBetween(file.made, open.ports.clock.now().toISOString());
-      if (age > planAge)
+      if (age > stalePlanAge)
         emit({
           type: 'plan.doubted',
           reason: `The plan is ${renderDuration(age)} old; check that it is still what you want.`,
         });
       ensureNoneJoins(open);
-      const wish = {
+      const request = {
         ...options,
         overrides: overridesOf(),
-        planOf: await wholeInstall(open),
-        ...handedOff(open),
+        planOf: await fullInstall(open),
+        ...handOffOutcome(open),
       };
-      const proposal = await proposeInstall(open, wish);
+      const proposal = await proposeInstall(open, request);
       if ('early' in proposal) return proposal;
       return {
         ...proposal,

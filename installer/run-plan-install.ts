@@ -10,7 +10,7 @@ import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
 import { parseOverrides } from './checks/override.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
-import { unpreparedPlan, wholeInstall } from './plan/whole-install.ts';
+import { fullInstall, unpreparedPlan } from './plan/whole-install.ts';
 import { planChanges } from './plan-file/plan-changes.ts';
 import { factsOf } from './plan-file/plan-facts.ts';
 import { renderPlanFile } from './plan-file/plan-file.ts';
@@ -32,7 +32,7 @@ export interface PlanInstallOptions extends RackOptions {
 export const runPlanInstall = (options: PlanInstallOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack({ ...options, readOnly: true }, ports, planJob, options.discoveryTimeout);
 
-const nobodyIsAsked: Approval = { yes: false, confirm: [], ask: async () => 'no' };
+const noApproval: Approval = { yes: false, confirm: [], ask: async () => 'no' };
 
 const planJob = (options: PlanInstallOptions): RackJob => ({
   isFixed: () => true,
@@ -43,8 +43,8 @@ const planJob = (options: PlanInstallOptions): RackJob => ({
   async work(open) {
     ensureNoneJoins(open);
     const overrides = parseOverrides(options);
-    const planOf = await wholeInstall(open);
-    const proposal = await proposeInstall(open, { ...options, overrides, planOf, approval: nobodyIsAsked, done: '' });
+    const planOf = await fullInstall(open);
+    const proposal = await proposeInstall(open, { ...options, overrides, planOf, approval: noApproval, done: '' });
     if ('early' in proposal) return proposal.early;
     const changes = await planChanges(open, proposal);
     const machines = proposal.view.machines.map((machine) => {

@@ -8,7 +8,7 @@ import { servingPlatform } from './artifact/serving-platform.ts';
 import { parseOverrides } from './checks/override.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
-import { handedOff, unpreparedPlan, wholeInstall } from './plan/whole-install.ts';
+import { fullInstall, handOffOutcome, unpreparedPlan } from './plan/whole-install.ts';
 import { withVolumes } from './plan/with-volumes.ts';
 
 export interface UpOptions extends RackOptions {
@@ -43,8 +43,8 @@ const install = (options: UpOptions): RackJob =>
     },
     async propose(open) {
       ensureNoneJoins(open);
-      const planOf = await wholeInstall(open);
+      const planOf = await fullInstall(open);
       const overrides = parseOverrides(options);
-      return proposeInstall(open, { ...options, overrides, planOf, ...handedOff(open) });
+      return proposeInstall(open, { ...options, overrides, planOf, ...handOffOutcome(open) });
     },
   });

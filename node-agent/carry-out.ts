@@ -1,33 +1,33 @@
-import type { EndsAnswer } from '../core/node-agent/drbd-ends.ts';
+import type { DrbdResponse } from '../core/node-agent/drbd-ends.ts';
 import {
-  type DisksAnswer,
-  type Order,
-  order,
-  type PoolAnswer,
-  type SurveyAnswer,
+  type DisksResponse,
+  type NodeCommand,
+  nodeCommand,
+  type PoolResponse,
+  type SurveyResponse,
 } from '../core/node-agent/protocol.ts';
-import { emptyDisks, lookAtDisks } from './emptying/empty-disks.ts';
+import { inspectNodeDisks, wipeNodeDisks } from './emptying/empty-disks.ts';
 import { examineNode, type NodeHealth } from './health/examine-node.ts';
-import { listenToDrbd, mendLink } from './links/mend-link.ts';
-import type { NodeWorld } from './node-world.ts';
-import { arrangePool } from './pools/arrange-pool.ts';
+import { readDrbdState, reconnectDrbd } from './links/mend-link.ts';
+import type { NodeHost } from './node-world.ts';
+import { updatePool } from './pools/arrange-pool.ts';
 import { comparePool } from './pools/compare-pool.ts';
-import { makePool, surveyPool } from './pools/make-pool.ts';
+import { createPool, surveyPool } from './pools/make-pool.ts';
 
 /** Parses and runs one command. Fault `node/unread`; also throws if the text is not a valid command. */
-export async function carryOut(
-  world: NodeWorld,
+export async function runNodeCommand(
+  host: NodeHost,
   text: string,
-): Promise<DisksAnswer | PoolAnswer | SurveyAnswer | EndsAnswer | NodeHealth> {
-  const asked: Order = order.parse(JSON.parse(text));
-  if (asked.do === 'examine') return examineNode(world);
-  if (asked.do === 'empty') return emptyDisks(world, asked.disks, asked.approved);
-  if (asked.do === 'compare') return comparePool(world, asked.pool, asked.disks);
-  if (asked.do === 'arrange') return arrangePool(world, asked.pool, asked.disks);
-  if (asked.do === 'survey') return surveyPool(world, asked.pool, asked.disks);
-  if (asked.do === 'make') return makePool(world, asked.pool, asked.disks);
-  if (asked.do === 'listen') return listenToDrbd(world);
-  if (asked.do === 'link') return mendLink(world, asked.link);
-  const { disks, obstacles } = await lookAtDisks(world, asked.disks);
+): Promise<DisksResponse | PoolResponse | SurveyResponse | DrbdResponse | NodeHealth> {
+  const command: NodeCommand = nodeCommand.parse(JSON.parse(text));
+  if (command.do === 'examine') return examineNode(host);
+  if (command.do === 'empty') return wipeNodeDisks(host, command.disks, command.approved);
+  if (command.do === 'compare') return comparePool(host, command.pool, command.disks);
+  if (command.do === 'arrange') return updatePool(host, command.pool, command.disks);
+  if (command.do === 'survey') return surveyPool(host, command.pool, command.disks);
+  if (command.do === 'make') return createPool(host, command.pool, command.disks);
+  if (command.do === 'listen') return readDrbdState(host);
+  if (command.do === 'link') return reconnectDrbd(host, command.link);
+  const { disks, obstacles } = await inspectNodeDisks(host, command.disks);
   return { disks, obstacles };
 }

@@ -8,7 +8,7 @@ export interface ProgramResult {
 }
 
 /** The host on which the agent runs, as root and with access to all devices. */
-export interface NodeWorld {
+export interface NodeHost {
   /** Runs a program to completion, without a shell or stdin. Never rejects. */
   run(program: string, args: readonly string[], within: Millis): Promise<ProgramResult>;
   /** `undefined` when there is no such file. */

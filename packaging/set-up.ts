@@ -18,18 +18,18 @@ export interface SetUp {
 export async function setUp({ prefix, build }: SetUp): Promise<string> {
   const builds = join(prefix, 'lib', 'rackwright');
   const home = join(builds, build);
-  const madeForUs = await mkdir(join(home, 'node_modules', '@koromix'), { recursive: true });
+  const createdRoot = await mkdir(join(home, 'node_modules', '@koromix'), { recursive: true });
   await bundle(join(home, 'lib'));
   await copyFile(process.execPath, join(home, 'node'), constants.COPYFILE_FICLONE);
   for (const name of ['package.json', 'LICENSE']) await copyFile(name, join(home, name));
   for (const name of await packagesOfKoffi()) {
     await cp(join('node_modules', name), join(home, 'node_modules', name), { recursive: true });
   }
-  await letEverybodyRead(madeForUs ?? home);
+  await makeWorldReadable(createdRoot ?? home);
 
   const command = join(prefix, 'bin', 'rackwright');
-  const madeForCommand = await mkdir(join(prefix, 'bin'), { recursive: true });
-  if (madeForCommand !== undefined) await letEverybodyRead(madeForCommand);
+  const createdBin = await mkdir(join(prefix, 'bin'), { recursive: true });
+  if (createdBin !== undefined) await makeWorldReadable(createdBin);
   // Write a new file and rename it, because the existing path may be a link to another user's file.
   await writeFile(`${command}.${build}`, launcher(home), { mode: 0o755, flag: 'wx' });
   await chmod(`${command}.${build}`, 0o755);
@@ -52,11 +52,11 @@ async function packagesOfKoffi(): Promise<readonly string[]> {
 }
 
 /** Makes a tree world-readable, regardless of the installing user's umask. */
-async function letEverybodyRead(path: string): Promise<void> {
-  const about = await lstat(path);
-  if (about.isSymbolicLink()) return;
-  await chmod(path, about.isDirectory() || (about.mode & 0o100) !== 0 ? 0o755 : 0o644);
-  if (about.isDirectory()) for (const name of await readdir(path)) await letEverybodyRead(join(path, name));
+async function makeWorldReadable(path: string): Promise<void> {
+  const stats = await lstat(path);
+  if (stats.isSymbolicLink()) return;
+  await chmod(path, stats.isDirectory() || (stats.mode & 0o100) !== 0 ? 0o755 : 0o644);
+  if (stats.isDirectory()) for (const name of await readdir(path)) await makeWorldReadable(join(path, name));
 }
 
 /** Removes all builds except this one and the previous one, which a running process may still load from. */

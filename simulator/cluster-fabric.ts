@@ -1,6 +1,6 @@
 import type { Clock } from '../core/ports.ts';
 import type { NodeConfig } from './config/node-config.ts';
-import { type EtcdCluster, EtcdWorld } from './etcd/sim-etcd.ts';
+import { type EtcdCluster, EtcdClusters } from './etcd/sim-etcd.ts';
 import { KubernetesPlane } from './kubernetes/cluster-kubernetes.ts';
 import type { KubeStore } from './kubernetes/objects/kube-store.ts';
 import type { SeededRandom } from './seeded-random.ts';
@@ -19,7 +19,7 @@ export interface Departure {
 
 /** The services that configured nodes share: trustd, etcd and Kubernetes. */
 export class ClusterFabric {
-  readonly etcd: EtcdWorld;
+  readonly etcd: EtcdClusters;
   refusedBootstraps = 0;
   readonly departures: Departure[] = [];
   readonly #clock: Clock;
@@ -37,7 +37,7 @@ export class ClusterFabric {
     this.#clock = options.clock;
     this.#signal = options.signal;
     this.#startControllers = options.startControllers;
-    this.etcd = new EtcdWorld(options.random);
+    this.etcd = new EtcdClusters(options.random);
   }
 
   /** Records that a control plane received a reboot, shutdown or reset request. */
@@ -58,7 +58,7 @@ export class ClusterFabric {
    * the trustd of a control plane with the same CA and token, and gets `undefined` while there is none.
    */
   async serverCertificate(config: NodeConfig, names: readonly string[], clock: Clock): Promise<Identity | undefined> {
-    const [signer, dater] =
+    const [signer, signerClock] =
       config.type === 'controlplane'
         ? [config, clock]
         : ([...this.#trustds]
@@ -68,9 +68,9 @@ export class ClusterFabric {
                 other.token === config.token &&
                 config.trusted.some((one) => isSameCertificate(other.machineCa.crt, one)),
             ) ?? []);
-    if (dater === undefined || signer?.machineCa.key === undefined) return undefined;
-    const wish = { subject: { CN: names[0] ?? 'talos' }, usage: 'server', names, hours: 24 } as const;
-    return issueLeaf({ cert: signer.machineCa.crt, key: signer.machineCa.key }, wish, dater);
+    if (signerClock === undefined || signer?.machineCa.key === undefined) return undefined;
+    const leafRequest = { subject: { CN: names[0] ?? 'talos' }, usage: 'server', names, hours: 24 } as const;
+    return issueLeaf({ cert: signer.machineCa.crt, key: signer.machineCa.key }, leafRequest, signerClock);
   }
 
   /** The Kubernetes cluster stored in this etcd cluster. The first call creates it. */

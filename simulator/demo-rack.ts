@@ -1,8 +1,8 @@
 import { parseMac } from '../core/values/mac-address.ts';
-import type { BootServerPlace, DiskScenario, MachineFault, MachineScenario, RackScenario } from './scenario.ts';
+import type { BootServerAddress, DiskScenario, MachineFault, MachineScenario, RackScenario } from './scenario.ts';
 
 export interface DemoOptions {
-  readonly bootServer: BootServerPlace;
+  readonly bootServer: BootServerAddress;
   /** Default: 1. */
   readonly speed?: number;
   readonly seed?: number;
@@ -173,6 +173,6 @@ export function demoScenario(options: DemoOptions): RackScenario {
     lan: { dhcpServer: '127.77.0.1', prefixLength: 16 },
     speed: options.speed ?? 1,
     seed: options.seed ?? 1,
-    fluxBringsPodNetwork: true,
+    fluxInstallsCni: true,
   };
 }

@@ -16,7 +16,7 @@ import {
   type TalosKeys,
 } from '../talos/index.ts';
 import { observeTalos } from '../talos/testing/observe-talos.ts';
-import { type LabWish, labMachines, labSecrets, labSpec } from './lab-scenario.fixture.ts';
+import { type LabOptions, labMachines, labSecrets, labSpec } from './lab-scenario.fixture.ts';
 import type { RackScenario } from './scenario.ts';
 import { type SimRack, startRack } from './sim-rack.ts';
 import { shareTime } from './time/shared-time.ts';
@@ -46,17 +46,17 @@ export interface Lab {
 /** Maximum speed of simulated time relative to real time. The boot server runs in real time. */
 const speed = 50;
 
-export async function startLab(wish: LabWish): Promise<Lab> {
+export async function startLab(options: LabOptions): Promise<Lab> {
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-lab-'));
   const uki = join(directory, 'uki.efi');
   await writeFile(uki, Buffer.alloc(40_000, 'x'));
-  const machines = labMachines(wish);
-  const spec = labSpec(wish, machines);
+  const machines = labMachines(options);
+  const spec = labSpec(options, machines);
   const secrets = await labSecrets();
   const keys = await createAdminKeys(secrets, { clock: nodeClock, random: nodeRandom });
   const intents = new Map<string, BootIntent['kind']>();
   const events: Event[] = [];
-  const serverAddress = `127.${wish.net}.0.1`;
+  const serverAddress = `127.${options.net}.0.1`;
   const boots = await serveBoots({
     network: nodeNetwork,
     files: nodeFiles,
@@ -85,10 +85,10 @@ export async function startLab(wish: LabWish): Promise<Lab> {
       proxyDhcpPort: boots.ports.proxyDhcp,
       tftpPort: boots.ports.tftp,
     },
-    lan: { dhcpServer: `127.${wish.net}.0.2`, prefixLength: 16 },
+    lan: { dhcpServer: `127.${options.net}.0.2`, prefixLength: 16 },
     speed,
     seed: 1,
-    fluxBringsPodNetwork: true,
+    fluxInstallsCni: true,
   };
   const rack = await startRack(scenario, time.clock).catch(async (reason: unknown) => {
     await time.close();

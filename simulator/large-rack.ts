@@ -1,5 +1,5 @@
 import { parseMac } from '../core/values/mac-address.ts';
-import type { BootServerPlace, MachineScenario, RackScenario } from './scenario.ts';
+import type { BootServerAddress, MachineScenario, RackScenario } from './scenario.ts';
 
 /** A rack of any size on the loopback network 127.106.0.0/16: three control planes, or one, and the rest workers. */
 export interface LargeRack {
@@ -11,7 +11,7 @@ export interface LargeRack {
 export interface LargeRackOptions {
   readonly machines: number;
   readonly speed: number;
-  readonly bootServer: BootServerPlace;
+  readonly bootServer: BootServerAddress;
   readonly httpPort: number;
   readonly ukiPath: string;
   readonly fluxManifestPath: string;
@@ -68,7 +68,7 @@ export function largeRack({ machines, speed, bootServer, httpPort, ...paths }: L
       lan: { dhcpServer: `${network}.0.1`, prefixLength: 16 },
       speed,
       seed: machines,
-      fluxBringsPodNetwork: true,
+      fluxInstallsCni: true,
     },
     rackFile: {
       apiVersion: 'rackwright.dev/v1alpha1',

@@ -5,7 +5,7 @@ import { millis } from '../core/values/millis.ts';
 import { createAdminKeys, renderMachineConfig, type TalosKeys } from '../talos/index.ts';
 import { ClusterFabric } from './cluster-fabric.ts';
 import { SimDisk } from './disk/sim-disk.ts';
-import { type LabWish, labMachines, labSecrets, labSpec } from './lab-scenario.fixture.ts';
+import { type LabOptions, labMachines, labSecrets, labSpec } from './lab-scenario.fixture.ts';
 import { runTalos } from './node/sim-talos.ts';
 import type { BootFrom, LimitedFault, TalosHost } from './node/talos-host.ts';
 import type { TalosNode } from './node/talos-node.ts';
@@ -41,20 +41,20 @@ export const etcdOnVip = (config: string): string => config.replace(/ +advertise
  * Resolves when the node's API is reachable. `net` is the second octet of its address, as for a lab. With
  * `isInstalled`, it boots from a disk that has a config.
  */
-export async function startLoneNode(wish: {
+export async function startLoneNode(options: {
   readonly net: number;
   readonly talosVersion: string;
   readonly isInstalled: boolean;
   /** Default: 50. */
   readonly speed?: number;
-  readonly faults?: NonNullable<LabWish['faults']>;
+  readonly faults?: NonNullable<LabOptions['faults']>;
   /** Edits the text of the machine config. */
   readonly patch?: (config: string) => string;
 }): Promise<LoneNode> {
-  const { talosVersion, isInstalled, speed = 50, patch = (text: string): string => text } = wish;
-  const [machine] = labMachines(wish);
+  const { talosVersion, isInstalled, speed = 50, patch = (text: string): string => text } = options;
+  const [machine] = labMachines(options);
   if (machine === undefined) throw new RangeError('the lab has no control plane');
-  const spec = labSpec(wish, [machine]);
+  const spec = labSpec(options, [machine]);
   const [own] = spec.machines;
   if (own === undefined) throw new RangeError('the rack file has no machine');
   const secrets = await labSecrets();
@@ -81,7 +81,7 @@ export async function startLoneNode(wish: {
   let booted = Promise.withResolvers<TalosNode>();
   let node: TalosNode | undefined;
   const host: TalosHost = {
-    ...{ machine, disks, clock, time, random, prefixLength: 16, fluxBringsPodNetwork: false, counters: noCounts() },
+    ...{ machine, disks, clock, time, random, prefixLength: 16, fluxInstallsCni: false, counters: noCounts() },
     fabric: new ClusterFabric({ clock, random, signal: off.signal, startControllers: () => undefined }),
     lease: () => Promise.resolve(machine.leasedAddress),
     console: () => undefined,

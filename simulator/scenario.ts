@@ -4,7 +4,7 @@ import type { BmcScenario } from './bmc/serve-bmc.ts';
 /** Describes a simulated rack: its machines, their faults and the address of its boot server. */
 export interface RackScenario {
   readonly machines: readonly MachineScenario[];
-  readonly bootServer: BootServerPlace;
+  readonly bootServer: BootServerAddress;
   readonly lan: LanScenario;
   /** Gives each machine a BMC at `bmcAddressOf`. Omit for no BMCs. */
   readonly bmc?: BmcScenario;
@@ -16,7 +16,7 @@ export interface RackScenario {
    * With `cni: none`, whether Flux installs a CNI, so that nodes become Ready once a Kustomization is. `false` models a
    * source without a CNI.
    */
-  readonly fluxBringsPodNetwork: boolean;
+  readonly fluxInstallsCni: boolean;
 }
 
 /** The BMC address: 127.77.2.11 for the machine that leases 127.77.1.11. */
@@ -24,7 +24,7 @@ export const bmcAddressOf = ({ leasedAddress }: Pick<MachineScenario, 'leasedAdd
   leasedAddress.replace(/\.\d+(\.\d+)$/, '.2$1');
 
 /** The address that DHCP is relayed to, and the real ports behind the well-known ones that firmware uses. */
-export interface BootServerPlace {
+export interface BootServerAddress {
   readonly address: string;
   /** Replaces port 67. */
   readonly dhcpPort: number;

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 
 /** A fault injected into an image response. Each applies to one request for its path. */
-export type FactoryTrouble =
+export type FactoryFault =
   /** The connection is closed after this many bytes of the body. */
   | { readonly kind: 'cut'; readonly afterBytes: number }
   /** Content-Length is larger or smaller than the body. */
@@ -21,7 +21,7 @@ export class SimFactory {
   readonly schematics = new Map<string, string>();
   /** The request log, with entries such as `GET /image/… bytes=10-`. */
   readonly requests: string[] = [];
-  readonly #troubles = new Map<string, FactoryTrouble[]>();
+  readonly #troubles = new Map<string, FactoryFault[]>();
   readonly #server = createServer((request, response) => void this.#answer(request, response));
 
   static async start(address: string): Promise<SimFactory> {
@@ -36,7 +36,7 @@ export class SimFactory {
     return `http://${address}:${port}`;
   }
 
-  trouble(key: string, ...troubles: readonly FactoryTrouble[]): void {
+  trouble(key: string, ...troubles: readonly FactoryFault[]): void {
     this.#troubles.set(key, [...troubles]);
   }
 

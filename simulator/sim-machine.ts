@@ -3,10 +3,10 @@ import { showBootMenu } from './bmc/boot-menu.ts';
 import { serialConsole } from './bmc/serial-console.ts';
 import type { ClusterFabric } from './cluster-fabric.ts';
 import { SimDisk } from './disk/sim-disk.ts';
-import { plugIn } from './network/lan-relay.ts';
-import { bootFromNetwork, type FirmwareWorld } from './network/sim-firmware.ts';
+import { connectToLan } from './network/lan-relay.ts';
+import { bootFromNetwork, type FirmwareDeps } from './network/sim-firmware.ts';
 import { leaseAddress } from './network/talos-dhcp.ts';
-import { ailments, type SimAilment } from './node/ailments.ts';
+import { type InjectedFailure, injectedFailures } from './node/ailments.ts';
 import { runTalos } from './node/sim-talos.ts';
 import { type LimitedFault, limitedFaults, type TalosHost } from './node/talos-host.ts';
 import type { TalosNode } from './node/talos-node.ts';
@@ -16,13 +16,13 @@ import { type MachineStatistics, noCounts } from './statistics.ts';
 import { MachineTime } from './time/machine-time.ts';
 import { pace } from './time/pace.ts';
 import { scaledClock } from './time/scaled-clock.ts';
-import { aborted, stillOnAfter } from './time/still-on.ts';
+import { aborted, sleepUnlessAborted } from './time/still-on.ts';
 
 interface RackOfMachine {
   readonly scenario: RackScenario;
   readonly clock: Clock;
   /** Clock for timeouts on the boot server, which does not run at the simulation's speed. */
-  readonly patientClock: Clock;
+  readonly timeoutClock: Clock;
   readonly fabric: ClusterFabric;
 }
 
@@ -86,9 +86,9 @@ export class SimMachine {
     this.#power = { off, life: aborted(off.signal) };
   }
 
-  ail(ailment: SimAilment): void {
+  ail(ailment: InjectedFailure): void {
     if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
-    ailments[ailment](this.#node);
+    injectedFailures[ailment](this.#node);
   }
 
   /** Boot order: network, then disk, then start over. */
@@ -98,7 +98,7 @@ export class SimMachine {
     const onBoot = (node: TalosNode) => {
       this.#node = node;
     };
-    while (await stillOnAfter(host.random.around(pace.powerOnSelfTest), host.clock, signal)) {
+    while (await sleepUnlessAborted(host.random.around(pace.powerOnSelfTest), host.clock, signal)) {
       const isFetched = await bootFromNetwork(world);
       if (isFetched) this.#counters.networkBoots += 1;
       else if (!this.disks.some((disk) => disk.install !== undefined && disk.isBootable)) continue;
@@ -129,7 +129,7 @@ export class SimMachine {
       machine: this.scenario,
       disks: this.disks,
       prefixLength: scenario.lan.prefixLength,
-      fluxBringsPodNetwork: scenario.fluxBringsPodNetwork,
+      fluxInstallsCni: scenario.fluxInstallsCni,
       clock: time.clock,
       time,
       random,
@@ -142,20 +142,20 @@ export class SimMachine {
     return host;
   }
 
-  #worldFor(host: TalosHost, signal: AbortSignal): FirmwareWorld {
-    const patientClock = this.#slowed(this.#rack.patientClock);
+  #worldFor(host: TalosHost, signal: AbortSignal): FirmwareDeps {
+    const timeoutClock = this.#slowed(this.#rack.timeoutClock);
     const { machine, random, clock } = host;
-    return { machine, random, clock, patientClock, signal, plug: (onDhcp) => this.#plug(host, onDhcp) };
+    return { machine, random, clock, timeoutClock, signal, plug: (onDhcp) => this.#plug(host, onDhcp) };
   }
 
   #slowed(clock: Clock): Clock {
     return scaledClock(clock, 1 / (this.#fault('slow')?.factor ?? 1));
   }
 
-  #plug({ random, machine }: TalosHost, onDhcp: Parameters<FirmwareWorld['plug']>[0]) {
+  #plug({ random, machine }: TalosHost, onDhcp: Parameters<FirmwareDeps['plug']>[0]) {
     const { bootServer, lan } = this.#rack.scenario;
     const rate = this.#fault('lossy')?.rate ?? 0;
-    return plugIn({
+    return connectToLan({
       mac: machine.mac,
       leasedAddress: machine.leasedAddress,
       lan,

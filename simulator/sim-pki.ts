@@ -28,7 +28,7 @@ export interface Identity {
   readonly key: string;
 }
 
-export interface LeafWish {
+export interface LeafRequest {
   readonly subject: { readonly CN?: string; readonly O?: string | readonly string[] };
   readonly usage: 'server' | 'client';
   /** IP addresses and DNS names. */
@@ -40,16 +40,16 @@ export interface LeafWish {
 const opensslPem = (pem: string) => pem.replaceAll('ED25519 PRIVATE KEY', 'PRIVATE KEY');
 
 /** Issues a certificate for a new key of the same algorithm as the CA's. Throws if the CA's PEM is invalid. */
-export async function issueLeaf(authority: Identity, wish: LeafWish, clock: Clock): Promise<Identity> {
+export async function issueLeaf(authority: Identity, request: LeafRequest, clock: Clock): Promise<Identity> {
   const issuer = new X509Certificate(authority.cert);
   const issuerKey = createPrivateKey(opensslPem(authority.key));
   const [algorithm, signing] = algorithmsOf(issuerKey);
   const pair = await createPair(algorithm);
   const issuerKeyId = issuer.getExtension(SubjectKeyIdentifierExtension)?.keyId;
-  const names = wish.names.map((value) =>
+  const names = request.names.map((value) =>
     isIPv4(value) || isIPv6(value) ? { type: 'ip' as const, value } : { type: 'dns' as const, value },
   );
-  const { CN, O } = wish.subject;
+  const { CN, O } = request.subject;
   const certificate = await X509CertificateGenerator.create({
     serialNumber: randomBytes(8).toString('hex').replace(/^./, '4'),
     subject: [
@@ -57,13 +57,13 @@ export async function issueLeaf(authority: Identity, wish: LeafWish, clock: Cloc
       ...(CN === undefined ? [] : [{ CN: [CN] }]),
     ],
     issuer: issuer.subjectName.toJSON(),
-    ...lifeOf(clock, wish.hours),
+    ...validityOf(clock, request.hours),
     publicKey: pair.publicKey,
     signingKey: issuerKey.toCryptoKey(algorithm, false, ['sign']),
     signingAlgorithm: signing,
     extensions: [
       new KeyUsagesExtension(KeyUsageFlags.digitalSignature | KeyUsageFlags.keyEncipherment, true),
-      new ExtendedKeyUsageExtension([ExtendedKeyUsage[wish.usage === 'server' ? 'serverAuth' : 'clientAuth']]),
+      new ExtendedKeyUsageExtension([ExtendedKeyUsage[request.usage === 'server' ? 'serverAuth' : 'clientAuth']]),
       ...(issuerKeyId === undefined ? [] : [new AuthorityKeyIdentifierExtension(issuerKeyId)]),
       ...(names.length === 0 ? [] : [new SubjectAlternativeNameExtension(names)]),
     ],
@@ -78,7 +78,7 @@ export async function maintenanceIdentity(names: readonly string[], clock: Clock
   const authority = await X509CertificateGenerator.createSelfSigned({
     serialNumber: randomBytes(8).toString('hex').replace(/^./, '4'),
     name: [],
-    ...lifeOf(clock, 24),
+    ...validityOf(clock, 24),
     keys,
     signingAlgorithm: { name: 'Ed25519' },
     extensions: [new BasicConstraintsExtension(true, undefined, true)],
@@ -121,7 +121,7 @@ function algorithmsOf(key: KeyObject): [{ name: string; namedCurve?: string }, {
 }
 
 /** Validity starts now, with no allowance for clock skew, as in Talos. */
-function lifeOf(clock: Clock, hours: number): { notBefore: Date; notAfter: Date } {
+function validityOf(clock: Clock, hours: number): { notBefore: Date; notAfter: Date } {
   const notBefore = clock.now();
   return { notBefore, notAfter: new Date(notBefore.getTime() + hours * 3_600_000) };
 }

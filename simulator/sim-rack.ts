@@ -6,7 +6,7 @@ import type { SimDisk } from './disk/sim-disk.ts';
 import { runFlux } from './kubernetes/flux/flux-controllers.ts';
 import { runVolumes } from './linstor/run-volumes.ts';
 import { SimLinstor } from './linstor/sim-linstor.ts';
-import type { SimAilment } from './node/ailments.ts';
+import type { InjectedFailure } from './node/ailments.ts';
 import { bmcAddressOf, type RackScenario } from './scenario.ts';
 import { seededRandom } from './seeded-random.ts';
 import { SimMachine } from './sim-machine.ts';
@@ -25,7 +25,7 @@ export interface SimRack {
     powerOff(): Promise<void>;
     /** Freezes the machine: it is powered on but unreachable. */
     hang(): Promise<void>;
-    ail(ailment: SimAilment): void;
+    ail(ailment: InjectedFailure): void;
   };
   /** Stops or restarts all Kubernetes API servers, leaving etcd running. Resolves when the change has taken effect. */
   setKubernetes(state: 'up' | 'down'): Promise<void>;
@@ -40,7 +40,7 @@ export interface SimRack {
  * The maximum speed of network timeouts. At this speed a machine still waits longer for a lost TFTP packet than a
  * real-time boot server takes to retransmit it: RFC 1350 leaves that to the server, and one second is usual.
  */
-const fastestPatience = 4;
+const maxTimeoutSpeed = 4;
 
 /**
  * Starts a rack of powered-off simulated machines on loopback addresses. It interacts with Rackwright only through
@@ -52,8 +52,8 @@ export async function startRack(
   scenario: RackScenario,
   clock: Clock = scaledClock(systemClock, scenario.speed),
 ): Promise<SimRack> {
-  const patientClock = scaledClock(clock, Math.min(1, fastestPatience / scenario.speed));
-  const place = await holdPlace(scenario.lan.dhcpServer);
+  const timeoutClock = scaledClock(clock, Math.min(1, maxTimeoutSpeed / scenario.speed));
+  const place = await reserveAddresses(scenario.lan.dhcpServer);
   const end = new AbortController();
   const crashes: unknown[] = [];
   const random = seededRandom(`${scenario.seed}/etcd`);
@@ -73,7 +73,7 @@ export async function startRack(
     },
   });
   const machines: readonly SimMachine[] = scenario.machines.map(
-    (machine) => new SimMachine(machine, { scenario, clock, patientClock, fabric }),
+    (machine) => new SimMachine(machine, { scenario, clock, timeoutClock, fabric }),
   );
   const powerOn = (machine: SimMachine) => machine.powerOn((reason) => crashes.push(reason));
   const { bmc } = scenario;
@@ -115,8 +115,8 @@ export async function startRack(
       machines: new Map(machines.map((machine) => [machine.scenario.name, machine.statistics])),
       bootstraps: fabric.etcd.clusters.length,
       refusedBootstraps: fabric.refusedBootstraps,
-      rashRemovals: fabric.etcd.clusters.reduce((sum, one) => sum + one.rashRemovals, 0),
-      usurpations: fabric.etcd.clusters.reduce((sum, one) => sum + one.usurpations, 0),
+      unsafeRemovals: fabric.etcd.clusters.reduce((sum, one) => sum + one.unsafeRemovals, 0),
+      replacedMembers: fabric.etcd.clusters.reduce((sum, one) => sum + one.replacedMembers, 0),
       departures: fabric.departures,
       etcdMembers: fabric.etcd.clusters.flatMap((cluster) =>
         [...cluster.members.values()].map(({ id, hostname, isLearner }) => ({
@@ -139,7 +139,7 @@ export async function startRack(
 }
 
 /** Reserves the rack's addresses while it runs, so that a second rack fails at once instead of partly working. */
-async function holdPlace(address: string): Promise<{ close(): Promise<void> }> {
+async function reserveAddresses(address: string): Promise<{ close(): Promise<void> }> {
   const server = createServer((socket) => socket.destroy());
   await new Promise<void>((resolve, reject) => {
     server.once('error', (reason) =>

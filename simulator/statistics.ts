@@ -21,9 +21,9 @@ export interface RackStatistics {
   readonly bootstraps: number;
   readonly refusedBootstraps: number;
   /** Member removal requests made while etcd had no quorum, or that would have lost it. */
-  readonly rashRemovals: number;
+  readonly unsafeRemovals: number;
   /** Nodes that joined etcd under the name of an existing member. */
-  readonly usurpations: number;
+  readonly replacedMembers: number;
   /** Control planes that were asked to go down, in order. */
   readonly departures: readonly Departure[];
   /** Members of all etcd clusters, in the order in which they joined. */

@@ -9,7 +9,7 @@ import {
   MachineService,
   ApplyConfigurationRequest_Mode as Mode,
 } from '../talos/gen/machine/machine_pb.ts';
-import { createAdminKeys, createAuthority } from '../talos/index.ts';
+import { createAdminKeys, createCa } from '../talos/index.ts';
 import { observeTalos } from '../talos/testing/observe-talos.ts';
 import { grpcMethod } from '../talos/wire/grpc-service.ts';
 import { type Lab, startLab } from './lab.fixture.ts';
@@ -126,7 +126,7 @@ describe.each(['v1.12.11', 'v1.13.9'])('the API of a node with Talos %s', (talos
       await expect(observeTalos({ address })).rejects.toMatchObject({ code: 'talos/configured-by-others' });
     });
     const ports = { clock: nodeClock, random: nodeRandom };
-    const osCa = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+    const osCa = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     const foreign = await createAdminKeys({ osCa }, ports);
     await expect(lab.client(address, { ...foreign, ca: lab.keys.ca }).version()).rejects.toThrow();
     expect((await lab.eventually(() => lab.client(address, lab.keys).version())).tag).toBe(talosVersion);

@@ -1,11 +1,11 @@
-export { decideMenuKey, menuKeys, type WantedSystem } from './boot-menu/decide-menu-key.ts';
+export { type BootMenuTarget, decideMenuKey, menuKeys } from './boot-menu/decide-menu-key.ts';
 export { parseBootMenu } from './boot-menu/parse-boot-menu.ts';
-export { type ChangeEffect, effectOf } from './change/change-effect.ts';
-export { type RotatedAuthority, type Trust, trustIn, withTrust } from './change/config-trust.ts';
-export { digestConfig, placeOf } from './change/digest-config.ts';
-export { imagesIn, type PartImages, versionOfImage, withImages } from './change/part-images.ts';
-export { sharedAddressesIn } from './change/shared-addresses-in.ts';
-export { type KubernetesChange, type WantedConfig, wantConfig } from './change/want-config.ts';
+export { type ChangeEffect, changeEffectOf } from './change/change-effect.ts';
+export { type CaTrust, type RotatableCa, readCaTrust, withCaTrust } from './change/config-trust.ts';
+export { configValueKey, digestConfig } from './change/digest-config.ts';
+export { type ComponentImages, componentImagesIn, versionOfImage, withComponentImages } from './change/part-images.ts';
+export { vipsInConfig } from './change/shared-addresses-in.ts';
+export { type DesiredConfig, type KubernetesChange, renderDesiredConfig } from './change/want-config.ts';
 export { withTimeServers } from './change/with-time-servers.ts';
 export { LineSplitter } from './client/line-splitter.ts';
 export type { CosiResource, ResourceKind } from './client/resources/cosi-resource.ts';
@@ -22,18 +22,18 @@ export {
   type TalosVersion,
 } from './client/talos-client.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';
-export { type OwnParts, ownParts } from './config/documents/own-parts.ts';
-export { isEverConnected } from './config/documents/own-probe.ts';
+export { type BuiltInComponents, builtInComponents } from './config/documents/own-parts.ts';
+export { canReportConnectivity } from './config/documents/own-probe.ts';
 export { installerExtensions, installerImage, installerSchematic } from './config/installer-image.ts';
 export type { MachineConfigRequest } from './config/machine-config-request.ts';
 export { checkMaintenanceConfig, renderMaintenanceConfig } from './config/maintenance-config.ts';
 export { checkPatches, type RefusedPatch } from './config/patches/check-patches.ts';
 export { patchLayersOf } from './config/patches/config-patches.ts';
-export { mendConfig } from './config/patches/mend-config.ts';
+export { fixKnownConfigIssues } from './config/patches/mend-config.ts';
 export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
 export { contractOf } from './document/talos-contract.ts';
-export { type CertificateAndKey, createAuthority } from './keys/certificates/certificate.ts';
+export { type CertificateAndKey, createCa } from './keys/certificates/certificate.ts';
 export { createAdminKeys, createClientKeys } from './keys/certificates/client-certificate.ts';
 export {
   type ListedCertificate,
@@ -51,22 +51,28 @@ export { parseTalosconfig, type Talosconfig } from './keys/client-files/parse-ta
 export { createAdminKubeconfig } from './keys/client-files/render-kubeconfig.ts';
 export { renderTalosconfig } from './keys/client-files/render-talosconfig.ts';
 export { type TalosRole, talosRoles } from './keys/client-files/talos-roles.ts';
-export { type AuthorityCertificates, checkSecrets, readCertificate } from './keys/secrets/check-secrets.ts';
-export { createAuthorityOf, createSecrets } from './keys/secrets/create-secrets.ts';
-export { createSealIdentity, openSecrets, openStream, sealSecrets, sealStream } from './keys/secrets/seal-secrets.ts';
+export { type CaCertificates, checkSecrets, readCertificate } from './keys/secrets/check-secrets.ts';
+export { createClusterCa, createSecrets } from './keys/secrets/create-secrets.ts';
+export {
+  createAgeIdentity,
+  decryptSecrets,
+  decryptStream,
+  encryptSecrets,
+  encryptStream,
+} from './keys/secrets/seal-secrets.ts';
 export { parseSecretsFile, renderSecretsFile } from './keys/secrets/secrets-file.ts';
 export type { TalosSecrets } from './keys/secrets/talos-secrets.ts';
 export type { TalosKeys } from './keys/talos-keys.ts';
 export { compareSchematic } from './reading/compare-schematic.ts';
 export { ConsoleCertificates } from './reading/console-certificates.ts';
 export { describePull } from './reading/describe-pull.ts';
-export { openReading, type TalosReading } from './reading/open-reading.ts';
-export { type BootEntries, fallbackKey, isOtherNext, readBootEntries } from './reading/read-boot-entries.ts';
+export { openTalosReader, type TalosReader } from './reading/open-reading.ts';
+export { type BootEntries, fallbackKey, nextBootEntryDiffers, readBootEntries } from './reading/read-boot-entries.ts';
 export { readEtcdPartition } from './reading/read-etcd-partition.ts';
 export { readMacs } from './reading/read-machine.ts';
 export { type MachineStage, readStage } from './reading/read-stage.ts';
-export { readVitals, type StaticPod, type Vitals } from './reading/read-vitals.ts';
-export { renderWork, WorkLog } from './reading/work-log.ts';
+export { readTalosNodeHealth, type StaticPod, type TalosNodeHealth } from './reading/read-vitals.ts';
+export { ActivityLog, renderBootActivity } from './reading/work-log.ts';
 export { type Schematic } from './schematic/schematic.ts';
 export { renderSchematic, schematicId } from './schematic/schematic-id.ts';
 export { validateConfig } from './validate/validate-config.ts';

@@ -3,8 +3,8 @@ import type { StatusLine } from '../../core/status-line.ts';
 import type { RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { DrillPorts } from '../etcd/backup/drill/drill-restore.ts';
-import { keepBackups } from './keep-backups.ts';
-import { tellWebhook } from './tell-webhook.ts';
+import { scheduleBackups } from './keep-backups.ts';
+import { notifyWebhook } from './tell-webhook.ts';
 import { watchCluster } from './watch-cluster.ts';
 
 export interface AgentOptions extends RackOptions {
@@ -25,10 +25,10 @@ export const runAgent = (
     async work(rack) {
       const { name, agent } = rackFile.spec;
       const webhook = agent?.webhook === undefined ? undefined : { url: agent.webhook, rack: name, stateDirectory };
-      const tell = webhook && ((troubles: readonly StatusLine[]) => tellWebhook(webhook, troubles, ports));
+      const tell = webhook && ((troubles: readonly StatusLine[]) => notifyWebhook(webhook, troubles, ports));
       await Promise.all([
         watchCluster({ look, tell, emit, clock: ports.clock, signal }),
-        keepBackups(rack, ports, signal),
+        scheduleBackups(rack, ports, signal),
       ]);
       return { kind: 'done', what: 'agent stopped' };
     },

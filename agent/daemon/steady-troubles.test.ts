@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { StatusLine } from '../../core/status-line.ts';
-import { changeOf, steadyTroubles } from './steady-troubles.ts';
+import { debounceProblems, diffProblems } from './steady-troubles.ts';
 
 const line = (says: string): StatusLine => ({ severity: 'warning', part: 'machines', kind: 'machine-silent', says });
 const [one, other] = [line('cp-1 is unreachable.'), line('cp-2 is unreachable.')];
@@ -8,13 +8,13 @@ const [one, other] = [line('cp-1 is unreachable.'), line('cp-2 is unreachable.')
 it('reports a problem after two consecutive polls, and resolves it after two polls without it', () => {
   const looks = [[one], [], [one], [one, other], [other], [one], [], []];
   let told: readonly StatusLine[] = [];
-  const after = looks.map((now, at) => (told = steadyTroubles(told, looks[at - 1] ?? [], now)));
+  const after = looks.map((now, at) => (told = debounceProblems(told, looks[at - 1] ?? [], now)));
   expect(after).toEqual([[], [], [], [one], [other, one], [one, other], [one], []]);
 });
 
 it('treats a changed duration as the same problem, and another machine as a new one', () => {
   expect(
-    changeOf([line('A certificate expires in 2 days.')], [line('A certificate expires in 1 day.')]),
+    diffProblems([line('A certificate expires in 2 days.')], [line('A certificate expires in 1 day.')]),
   ).toBeUndefined();
-  expect(changeOf([one], [other])).toEqual({ begun: [other], over: [one] });
+  expect(diffProblems([one], [other])).toEqual({ begun: [other], over: [one] });
 });

@@ -3,10 +3,10 @@ import type { Event } from '../../core/event.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { judgeCluster } from '../status/judge-cluster.ts';
+import { evaluateStatus } from '../status/judge-cluster.ts';
 import { nextCommands } from '../status/next-commands.ts';
-import { well } from '../status/testing/well-cluster.ts';
-import { tellWebhook } from './tell-webhook.ts';
+import { healthyCluster } from '../status/testing/well-cluster.ts';
+import { notifyWebhook } from './tell-webhook.ts';
 import { watchCluster } from './watch-cluster.ts';
 
 const silent: StatusLine = {
@@ -29,7 +29,7 @@ async function watch(looks: readonly (readonly StatusLine[])[], answers: number[
       return lines ?? [];
     },
     tell: (troubles) =>
-      tellWebhook(place, troubles, {
+      notifyWebhook(place, troubles, {
         ...{ files, clock },
         async openHttp({ body = '' }) {
           told.push(JSON.parse(body) as { text: string });
@@ -55,7 +55,10 @@ it('retries the webhook until it accepts, and does not resend after a restart', 
 it('warns 60, 30 and 7 days before a certificate expires, and on no other day', async () => {
   const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: '', talosconfig: '' });
   const looks = Array.from({ length: 70 }, (_, at) => 70 - at).flatMap((daysLeft) => {
-    const lines = judgeCluster({ ...well, certificates: [{ name: 'CA', daysLeft, verdict: 'good' }] }, next);
+    const lines = evaluateStatus(
+      { ...healthyCluster, certificates: [{ name: 'CA', daysLeft, verdict: 'good' }] },
+      next,
+    );
     return [lines, lines];
   });
   const { told } = await watch(looks, []);

@@ -3,11 +3,11 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import { isTrouble } from '../status/judge-cluster.ts';
-import { changeOf, steadyTroubles } from './steady-troubles.ts';
+import { isProblem } from '../status/judge-cluster.ts';
+import { debounceProblems, diffProblems } from './steady-troubles.ts';
 
 /** Poll interval. A problem is reported after two polls. */
-const lookEvery: Millis = seconds(30);
+const pollInterval: Millis = seconds(30);
 
 export interface WatchCluster {
   /** Returns every line of `rackwright status`, plus anything else that is monitored. */
@@ -26,14 +26,14 @@ export interface WatchCluster {
 export async function watchCluster({ look, tell, emit, clock, signal }: WatchCluster): Promise<void> {
   let shown: readonly StatusLine[] = [];
   let before: readonly StatusLine[] | undefined;
-  let doubt: string | undefined;
+  let lastWebhookError: string | undefined;
   const isOver = () => signal.aborted;
   while (!isOver()) {
-    const now = (await look().catch(unknownStatus)).filter(isNews);
+    const now = (await look().catch(unknownStatus)).filter(isReportable);
     if (isOver()) return;
     if (before !== undefined) {
-      const troubles = steadyTroubles(shown, before, now);
-      const { begun = [], over = [] } = changeOf(shown, troubles) ?? {};
+      const troubles = debounceProblems(shown, before, now);
+      const { begun = [], over = [] } = diffProblems(shown, troubles) ?? {};
       for (const line of begun) emit({ type: 'status.changed', ...line, isOver: false });
       for (const line of over) emit({ type: 'status.changed', ...line, isOver: true });
       shown = troubles;
@@ -41,16 +41,16 @@ export async function watchCluster({ look, tell, emit, clock, signal }: WatchClu
         () => undefined,
         (thrown: unknown) => faultFrom(thrown).message,
       );
-      if (problem !== undefined && problem !== doubt) emit({ type: 'plan.doubted', reason: problem });
-      doubt = problem;
+      if (problem !== undefined && problem !== lastWebhookError) emit({ type: 'plan.doubted', reason: problem });
+      lastWebhookError = problem;
     }
     before = now;
-    await clock.sleep(lookEvery, signal);
+    await clock.sleep(pollInterval, signal);
   }
 }
 
 /** Includes the 60-day certificate notice: it does not fail `status`, but the first expiry warning is due then. */
-const isNews = (line: StatusLine) => isTrouble(line) || line.kind === 'certificate-ends';
+const isReportable = (line: StatusLine) => isProblem(line) || line.kind === 'certificate-ends';
 
 /** A failed poll is itself a critical problem: an unknown status must not pass for healthy. */
 const unknownStatus = (thrown: unknown): readonly StatusLine[] => [

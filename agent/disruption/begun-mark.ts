@@ -7,37 +7,38 @@ import { systemName, systemOf } from '../../rack/machines/upgrade-target.ts';
  * killed after that point never sees a fallback, and Talos keeps no trace of one; this annotation lets a run on another
  * computer detect it.
  */
-export const begunMark = 'rackwright.dev/upgrade-begun';
+export const upgradeStartedAnnotation = 'rackwright.dev/upgrade-begun';
 
-const runs = (observation: TalosObservation) => ` runs ${systemName(systemOf(observation))}`;
-const markOf = (observation: TalosObservation) => `boot ${observation.bootMark}${runs(observation)}`;
+const versionSuffix = (observation: TalosObservation) => ` runs ${systemName(systemOf(observation))}`;
+const annotationValue = (observation: TalosObservation) => `boot ${observation.bootMark}${versionSuffix(observation)}`;
 
-const setMark = (client: KubeClient, name: string, text: string | null, signal: AbortSignal) =>
+const setAnnotation = (client: KubeClient, name: string, text: string | null, signal: AbortSignal) =>
   client.change(
     // In a merge patch, `null` removes a field (RFC 7396).
-    { apiVersion: 'v1', kind: 'Node', metadata: { name, annotations: { [begunMark]: text as string } } },
+    { apiVersion: 'v1', kind: 'Node', metadata: { name, annotations: { [upgradeStartedAnnotation]: text as string } } },
     signal,
   );
 
 /** Sets the annotation. Call it before the new image is written. Does nothing if the machine has no Node object. */
-export async function markBegun(
+export async function markUpgradeStarted(
   client: KubeClient,
   name: string,
   observation: TalosObservation,
   signal: AbortSignal,
 ): Promise<void> {
   if ((await client.get('v1', 'Node', name, undefined, signal)) === undefined) return;
-  await setMark(client, name, markOf(observation), signal);
+  await setAnnotation(client, name, annotationValue(observation), signal);
 }
 
 /** Removes the annotation when the node is returned to service. */
-export async function unmarkBegun(client: KubeClient, name: string, signal: AbortSignal): Promise<void> {
+export async function clearUpgradeStarted(client: KubeClient, name: string, signal: AbortSignal): Promise<void> {
   const node = await client.get('v1', 'Node', name, undefined, signal);
-  if (node?.metadata.annotations?.[begunMark] !== undefined) await setMark(client, name, null, signal);
+  if (node?.metadata.annotations?.[upgradeStartedAnnotation] !== undefined)
+    await setAnnotation(client, name, null, signal);
 }
 
 /** Whether the machine has rebooted since its upgrade started and still runs the previous version. */
 export function hasFallenBack(node: KubeObject | undefined, observation: TalosObservation): boolean {
-  const mark = node?.metadata.annotations?.[begunMark];
-  return mark !== undefined && mark.endsWith(runs(observation)) && mark !== markOf(observation);
+  const mark = node?.metadata.annotations?.[upgradeStartedAnnotation];
+  return mark !== undefined && mark.endsWith(versionSuffix(observation)) && mark !== annotationValue(observation);
 }

@@ -3,7 +3,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { cordonedNodes } from './cordon.ts';
 
-const noKubernetes = defineFault<{ rack: string }>('agent/no-kubernetes', {
+const kubernetesUnreachable = defineFault<{ rack: string }>('agent/no-kubernetes', {
   kind: 'operator',
   exitCode: 3,
   title: ({ rack }) => `The Kubernetes API of ${rack} is unreachable`,
@@ -12,9 +12,9 @@ const noKubernetes = defineFault<{ rack: string }>('agent/no-kubernetes', {
 });
 
 /** Lists the nodes that an earlier run cordoned and did not uncordon. Fault `agent/no-kubernetes`. */
-export const askCordoned = ({ cluster, options }: OpenRack): Promise<readonly KubeObject[]> =>
+export const listCordoned = ({ cluster, options }: OpenRack): Promise<readonly KubeObject[]> =>
   cluster
     .kube((client) => cordonedNodes(client, options.stop))
     .catch((cause: unknown) => {
-      throw noKubernetes({ rack: options.rackFile.spec.name }, { cause });
+      throw kubernetesUnreachable({ rack: options.rackFile.spec.name }, { cause });
     });

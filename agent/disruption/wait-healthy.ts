@@ -3,14 +3,14 @@ import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, seconds } from '../../core/values/millis.ts';
-import { problemsOf, unmetOf } from '../../installer/steps/judge-vitals.ts';
+import { machineProblems, unmetTalosConditions } from '../../installer/steps/judge-vitals.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
-import { fallbackKey, isEverConnected, readBootEntries, readVitals } from '../../talos/index.ts';
+import { canReportConnectivity, fallbackKey, readBootEntries, readTalosNodeHealth } from '../../talos/index.ts';
 
 /** How long a node must stay healthy. A faulty Talos version usually fails soon after it boots. */
-const steadySpan: Millis = seconds(30);
+const defaultStableTime: Millis = seconds(30);
 
 export interface HealthDeps {
   readonly spec: RackSpec;
@@ -24,7 +24,7 @@ export interface HealthDeps {
 interface HealthWait {
   readonly after: readonly string[];
   /** How long the node must stay healthy. Default: 30 s. */
-  readonly steadyFor?: Millis;
+  readonly stableFor?: Millis;
 }
 
 /**
@@ -32,30 +32,30 @@ interface HealthWait {
  * has no fallback boot entry, etcd is healthy (for a control plane), and its node is Ready. Only then may the next
  * machine go down.
  */
-export function settleUpgrade(
+export function waitHealthy(
   entry: MachineSpec,
   { spec, find, cluster, askEtcd, clock }: HealthDeps,
-  { after, steadyFor = steadySpan }: HealthWait,
+  { after, stableFor = defaultStableTime }: HealthWait,
 ): Step {
   const { name, role } = entry;
-  let steadySince: Millis | undefined;
+  let healthySince: Millis | undefined;
   // Talos before 1.13 never reports a machine without a gateway as ready, and would keep its fallback entry forever.
-  const isJudgedByTalos = isEverConnected(spec);
-  let isKept = false;
+  const talosDropsFallback = canReportConnectivity(spec);
+  let hasFallback = false;
   const problemNow = async (signal: AbortSignal): Promise<string | undefined> => {
     const observation = await find(entry, signal);
     if (observation.mode !== 'configured') return 'is in maintenance mode';
-    const unmet = unmetOf(observation, spec);
+    const unmet = unmetTalosConditions(observation, spec);
     if (unmet.length > 0) return `${observation.stage}; waiting for ${unmet.join(', ')}`;
     if (observation.stage !== 'running') return observation.stage;
     const { vitals, fallback } = await cluster.talos(entry, async (client) => ({
-      vitals: await readVitals(client, { signal }),
+      vitals: await readTalosNodeHealth(client, { signal }),
       fallback: (await readBootEntries(client, { signal })).fallback,
     }));
-    const problems = problemsOf(vitals, entry, spec);
+    const problems = machineProblems(vitals, entry, spec);
     if (problems.length > 0) return problems.join('; ');
-    isKept = fallback !== undefined;
-    if (isKept && isJudgedByTalos) return `still has the fallback boot entry ${fallback}`;
+    hasFallback = fallback !== undefined;
+    if (hasFallback && talosDropsFallback) return `still has the fallback boot entry ${fallback}`;
     if (role === 'controlplane') {
       const etcd = await askEtcd(signal);
       if (etcd.members.length === 0 || etcd.problems.length > 0)
@@ -73,20 +73,20 @@ export function settleUpgrade(
     title: `Wait for ${name} to stay healthy`,
     machine: name,
     after,
-    timeout: millis(minutes(30) + steadyFor),
+    timeout: millis(minutes(30) + stableFor),
     async check(_past, signal) {
       const problem = await problemNow(signal).catch((thrown: unknown) => {
-        steadySince = undefined;
+        healthySince = undefined;
         throw thrown;
       });
       if (problem !== undefined) {
-        steadySince = undefined;
+        healthySince = undefined;
         return blocked(problem);
       }
-      steadySince ??= clock.monotonic();
-      const endsIn = millis(Math.max(0, steadySince + steadyFor - clock.monotonic()));
+      healthySince ??= clock.monotonic();
+      const endsIn = millis(Math.max(0, healthySince + stableFor - clock.monotonic()));
       if (endsIn > 0) return { kind: 'blocked', reason: 'healthy; waiting for it to stay healthy', endsIn };
-      return isKept ? todo('healthy, but still has a fallback boot entry') : done;
+      return hasFallback ? todo('healthy, but still has a fallback boot entry') : done;
     },
     apply: (_found, signal) => cluster.talos(entry, (client) => client.metaDelete(fallbackKey, { signal })),
   };

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { askGates } from '../../core/plan/gate.ts';
+import { evaluateGates } from '../../core/plan/gate.ts';
 import { localVolume } from '../../test/fakes/local-volume.ts';
-import { MortalRack } from '../../test/fakes/mortal/mortal-rack.ts';
+import { InMemoryRack } from '../../test/fakes/mortal/mortal-rack.ts';
 import { memberGates } from './members.ts';
 
 it.each([
   ['while all others are healthy', ['cp-2'], 'pass'],
   ['only if no other is down', ['cp-2', 'cp-3'], 'wait'],
 ])('an unreachable control plane may be powered off %s', async (_when, silent, expected) => {
-  const rack = await MortalRack.start({ controlPlanes: 5 });
+  const rack = await InMemoryRack.start({ controlPlanes: 5 });
   for (const name of silent) rack.machines.off(rack.machine(name));
   const answers: string[] = [];
   await rack.run(async (open, entry, { stop }) => {
-    const { gates = [] } = memberGates(open, { entry }, { isKubeThere: false });
-    answers.push((await askGates(gates, undefined as never, stop)).kind);
+    const { gates = [] } = memberGates(open, { entry }, { isKubeReachable: false });
+    answers.push((await evaluateGates(gates, undefined as never, stop)).kind);
     return undefined;
   }, 'cp-2');
   expect(answers).toEqual([expected]);
@@ -25,13 +25,13 @@ it.each([
 ])(
   'a machine with the only replica of a volume is powered off only with --offline-volumes (%s)',
   async (offlineBecause, expected) => {
-    const rack = await MortalRack.start();
+    const rack = await InMemoryRack.start();
     rack.kubernetes.objects.push(localVolume('orders', 'node-1'));
     const answers: string[] = [];
     await rack.run(async (open, entry, { stop }) => {
       const observation = rack.machines.observe(entry.address);
-      const { gates = [] } = memberGates(open, { entry, observation }, { isKubeThere: true }, { offlineBecause });
-      answers.push((await askGates(gates, { observation }, stop)).kind);
+      const { gates = [] } = memberGates(open, { entry, observation }, { isKubeReachable: true }, { offlineBecause });
+      answers.push((await evaluateGates(gates, { observation }, stop)).kind);
       return undefined;
     }, 'node-1');
     expect(answers).toEqual([expected]);

@@ -1,14 +1,14 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Gate } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { askEtcdWithout } from '../../rack/access/etcd-cluster.ts';
+import { queryEtcdClusterWithout } from '../../rack/access/etcd-cluster.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
-import type { SwitchOff } from '../../rack/power/switch-off.ts';
+import type { PowerOffOptions } from '../../rack/power/switch-off.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import type { Allowances } from '../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../disruption/gates/allowances.ts';
 import { drbdGate } from '../disruption/gates/drbd-gate.ts';
-import { etcdMajorityGate } from '../disruption/gates/etcd-majority-gate.ts';
-import { neighboursGate } from '../disruption/gates/workloads/neighbours-gate.ts';
+import { etcdQuorumGate } from '../disruption/gates/etcd-majority-gate.ts';
+import { nodesReadyGate } from '../disruption/gates/workloads/neighbours-gate.ts';
 
 /** A machine that belongs to the cluster. */
 export interface Member {
@@ -37,23 +37,23 @@ export async function membersAmong(
 export function memberGates(
   { cluster, claim, watch, options, ports }: OpenRack,
   { entry, observation }: Member,
-  { isKubeThere }: { readonly isKubeThere: boolean },
-  policy: Pick<Allowances, 'offlineBecause'> = { offlineBecause: undefined },
-): Pick<SwitchOff<{ observation: TalosObservation }>, 'gates' | 'look'> {
+  { isKubeReachable }: { readonly isKubeReachable: boolean },
+  policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
+): Pick<PowerOffOptions<{ observation: TalosObservation }>, 'gates' | 'look'> {
   const { name, role } = entry;
   const { spec } = options.rackFile;
   const { kube } = cluster;
   const controlPlanes = spec.machines.filter((one) => one.role === 'controlplane');
   const askEtcd = (signal: AbortSignal) =>
     observation === undefined
-      ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
+      ? queryEtcdClusterWithout(name, controlPlanes, cluster.talos, signal)
       : cluster.etcdCluster(controlPlanes, signal);
   const gates: Gate<{ observation: TalosObservation }>[] = [];
   // The disks of an unreachable machine cannot be read. The operator has to type its name instead.
-  if (isKubeThere && observation !== undefined)
+  if (isKubeReachable && observation !== undefined)
     gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause: policy.offlineBecause }));
-  if (role === 'controlplane') gates.push(etcdMajorityGate({ name, askEtcd, outageBecause: undefined }));
-  if (isKubeThere) gates.push(neighboursGate([name], kube), claim.gate);
+  if (role === 'controlplane') gates.push(etcdQuorumGate({ name, askEtcd, outageBecause: undefined }));
+  if (isKubeReachable) gates.push(nodesReadyGate([name], kube), claim.gate);
   if (observation === undefined) return { gates };
   const find = machineFinder({ spec, ...watch });
   return { gates, look: async (signal) => ({ observation: await find(entry, signal) }) };

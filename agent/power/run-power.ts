@@ -3,27 +3,27 @@ import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
-import { whyRemoved } from '../../rack/memory/removed-machines.ts';
-import { ensureSwitched } from '../../rack/power/ensure-switched.ts';
-import { switchOff } from '../../rack/power/switch-off.ts';
-import { switchOn } from '../../rack/power/switch-on.ts';
-import { type Approval, askApproval } from '../../rack/run/approve-plan.ts';
+import { describeRemoval } from '../../rack/memory/removed-machines.ts';
+import { requirePowerControl } from '../../rack/power/ensure-switched.ts';
+import { powerOffStep } from '../../rack/power/switch-off.ts';
+import { powerOnStep } from '../../rack/power/switch-on.ts';
+import { type Approval, requestApproval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../rack/run/operate.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../rack/run/view-plan.ts';
-import type { Allowances } from '../disruption/gates/allowances.ts';
-import { mayHaveVolumes, volumesAfterReturn } from '../disruption/volumes/volumes-after-return.ts';
-import { isKubernetesThere } from '../disruption/without-kubernetes.ts';
-import { removedMeantBy } from '../node/returned/removed-meant-by.ts';
+import type { DisruptionPolicy } from '../disruption/gates/allowances.ts';
+import { checkVolumesAfterReboot, mayHaveVolumes } from '../disruption/volumes/volumes-after-return.ts';
+import { isKubernetesReachable } from '../disruption/without-kubernetes.ts';
+import { removedMachineFor } from '../node/returned/removed-meant-by.ts';
 import { type Member, memberGates, membersAmong } from './members.ts';
 
-export type PowerWish = 'on' | 'off' | 'cycle';
+export type PowerRequest = 'on' | 'off' | 'cycle';
 
-export interface PowerOptions extends RackOptions, Pick<Allowances, 'offlineBecause'> {
+export interface PowerOptions extends RackOptions, Pick<DisruptionPolicy, 'offlineBecause'> {
   /** The machines' names in the rack file. */
   readonly machines: readonly string[];
-  readonly wish: PowerWish;
+  readonly wish: PowerRequest;
   readonly approval: Approval;
 }
 
@@ -46,26 +46,27 @@ async function propose(
   const switched: Switched[] = [];
   for (const name of new Set(machines)) {
     const entry = ensureMachine(spec, name);
-    switched.push({ entry, power: ensureSwitched(entry, await rack.power(entry)) });
+    switched.push({ entry, power: requirePowerControl(entry, await rack.power(entry)) });
   }
   const entries = switched.map(({ entry }) => entry);
   const members = wish === 'on' ? [] : await membersAmong(rack, entries);
-  const isKubeThere = members.length > 0 && (await isKubernetesThere(rack));
-  const planNow = () => planPower(rack, { switched, members, wish, isKubeThere }, { offlineBecause });
+  const isKubeReachable = members.length > 0 && (await isKubernetesReachable(rack));
+  const planNow = () => planPower(rack, { switched, members, wish, isKubeReachable }, { offlineBecause });
   const view = await viewPlan(
     { spec: { ...spec, machines: entries }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     planNow(),
   );
   // The workloads of these machines cannot be queried, so the effect of powering them off is unknown.
-  const silent = members.filter(({ observation }) => observation === undefined || !isKubeThere);
-  const removed = wish === 'off' ? [] : entries.flatMap((entry) => removedMeantBy(rack, entry) ?? []);
+  const unverifiable = members.filter(({ observation }) => observation === undefined || !isKubeReachable);
+  const removed = wish === 'off' ? [] : entries.flatMap((entry) => removedMachineFor(rack, entry) ?? []);
   return {
     view,
     async ask() {
-      for (const one of removed) rack.options.emit({ type: 'plan.doubted', reason: `${one.name}: ${whyRemoved(one)}` });
-      const names = silent.map(({ entry }) => entry.name);
-      if (names.length > 0) return askApproval(view, names, approval, 'cuts the power to');
-      return wish === 'on' && removed.length === 0 ? 'nobody' : askApproval(view, [], approval);
+      for (const one of removed)
+        rack.options.emit({ type: 'plan.doubted', reason: `${one.name}: ${describeRemoval(one)}` });
+      const names = unverifiable.map(({ entry }) => entry.name);
+      if (names.length > 0) return requestApproval(view, names, approval, 'cuts the power to');
+      return wish === 'on' && removed.length === 0 ? 'nobody' : requestApproval(view, [], approval);
     },
     assumed: undefined,
     plan: planNow,
@@ -77,35 +78,36 @@ async function propose(
 interface PowerPlan {
   readonly switched: readonly Switched[];
   readonly members: readonly Member[];
-  readonly wish: PowerWish;
-  readonly isKubeThere: boolean;
+  readonly wish: PowerRequest;
+  readonly isKubeReachable: boolean;
 }
 
 /** Builds the power plan. Cluster members go down one at a time, each only while the others can do without it. */
 function planPower(
   rack: OpenRack,
-  { switched, members, wish, isKubeThere }: PowerPlan,
-  policy: Pick<Allowances, 'offlineBecause'>,
+  { switched, members, wish, isKubeReachable }: PowerPlan,
+  policy: Pick<DisruptionPolicy, 'offlineBecause'>,
 ): Plan {
   const { clock } = rack.ports;
   const deps = { spec: rack.options.rackFile.spec, kube: rack.cluster.kube };
-  const claimed = isKubeThere ? [rack.claim.step] : [];
+  const claimed = isKubeReachable ? [rack.claim.step] : [];
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
     // A machine that is not installed has nothing to boot from its disk.
     const fromNetwork = !rack.memory.installOf(entry.name).isBegun;
-    if (wish === 'on') return [switchOn({ entry, power, after: [], clock, fromNetwork })];
+    if (wish === 'on') return [powerOnStep({ entry, power, after: [], clock, fromNetwork })];
     const member = members.find((one) => one.entry === entry);
-    const off = switchOff({
+    const off = powerOffStep({
       ...{ name: entry.name, power, clock },
       how: member?.observation === undefined ? 'hard' : 'gently',
       after: member === undefined ? [] : before,
-      ...(member === undefined ? {} : memberGates(rack, member, { isKubeThere }, policy)),
+      ...(member === undefined ? {} : memberGates(rack, member, { isKubeReachable }, policy)),
     });
-    const on = wish === 'cycle' ? [switchOn({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
+    const on =
+      wish === 'cycle' ? [powerOnStep({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
     // A machine that was unreachable may be out of service, and then gets no LINSTOR satellite until `recover` runs.
-    const comesBack = isKubeThere && member?.observation !== undefined;
-    const whole = comesBack ? on.flatMap(({ id }) => volumesAfterReturn(entry.name, deps, [id])) : [];
+    const comesBack = isKubeReachable && member?.observation !== undefined;
+    const whole = comesBack ? on.flatMap(({ id }) => checkVolumesAfterReboot(entry.name, deps, [id])) : [];
     const own = [off, ...on, ...whole];
     if (member !== undefined) before = own.slice(-1).map(({ id }) => id);
     return own;

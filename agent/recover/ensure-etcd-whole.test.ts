@@ -1,6 +1,14 @@
 import { expect, it } from 'vitest';
-import { machines, members, memory, running, silent, voice, well } from '../status/testing/well-cluster.ts';
-import { ensureEtcdWhole } from './ensure-etcd-whole.ts';
+import {
+  healthyCluster,
+  machines,
+  members,
+  memberView,
+  memory,
+  noResponse,
+  running,
+} from '../status/testing/well-cluster.ts';
+import { ensureEtcdHealthy } from './ensure-etcd-whole.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases } from './recovery-cases.ts';
 
@@ -10,17 +18,17 @@ const removed = { name: 'cp-3', macs: [], at: '', isReplaced: false };
 it.each<[string, Partial<RecoveryFacts>]>([
   [
     'cp-9, which is not a control plane',
-    { machines: machines({ etcd: { ...voice(1), members: [...members, stranger] } }) },
+    { machines: machines({ etcd: { ...memberView(1), members: [...members, stranger] } }) },
   ],
-  ['it is upgrading', { machines: machines({}, { talos: { ...running, stage: 'upgrading' }, etcd: silent }) }],
+  ['it is upgrading', { machines: machines({}, { talos: { ...running, stage: 'upgrading' }, etcd: noResponse }) }],
   ['cp-3 was declared dead', { memory: { ...memory, removed: [removed] } }],
 ])('reports an etcd problem that matches no case: %s', (words, change) => {
-  const facts = { ...well, ...change };
+  const facts = { ...healthyCluster, ...change };
   expect(findCases(facts)).toEqual([]);
-  expect(() => ensureEtcdWhole(facts)).toThrow(words);
+  expect(() => ensureEtcdHealthy(facts)).toThrow(words);
 });
 
 it('accepts the replacement of a removed machine', () => {
-  const facts = { ...well, memory: { ...memory, removed: [{ ...removed, isReplaced: true }] } };
-  expect(() => ensureEtcdWhole(facts)).not.toThrow();
+  const facts = { ...healthyCluster, memory: { ...memory, removed: [{ ...removed, isReplaced: true }] } };
+  expect(() => ensureEtcdHealthy(facts)).not.toThrow();
 });

@@ -1,8 +1,8 @@
 import { faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
-import { findServing } from '../power/reboot/beside-vip.ts';
-import { byHand } from './cases/by-hand.ts';
+import { findReadyApiServers } from '../power/reboot/beside-vip.ts';
+import { manualRecovery } from './cases/by-hand.ts';
 
 /**
  * Prevents "nothing to recover" while the Kubernetes API is down. Each control plane is then queried at its own
@@ -13,16 +13,16 @@ export async function ensureKubernetes(
   controlPlanes: readonly MachineSpec[],
   signal: AbortSignal,
 ): Promise<void> {
-  const shared = await kube((client) => client.readyz(signal)).catch(faultFrom);
-  if (shared === true) return;
-  const why = shared === false ? 'it is not ready' : shared.message;
-  if (shared !== false && ['kube/forbidden', 'kube/kubeconfig', 'installer/no-kubeconfig'].includes(shared.code))
-    throw byHand({
+  const atVip = await kube((client) => client.readyz(signal)).catch(faultFrom);
+  if (atVip === true) return;
+  const why = atVip === false ? 'it is not ready' : atVip.message;
+  if (atVip !== false && ['kube/forbidden', 'kube/kubeconfig', 'installer/no-kubeconfig'].includes(atVip.code))
+    throw manualRecovery({
       says: `Cannot access Kubernetes with the kubeconfig: ${why}`,
       remedy: 'Run rackwright kubeconfig to issue a new one; it does not contact any machine.',
     });
-  const serving = (await findServing({ kubeAt }, controlPlanes, signal)).map(({ name }) => name);
-  throw byHand(
+  const serving = (await findReadyApiServers({ kubeAt }, controlPlanes, signal)).map(({ name }) => name);
+  throw manualRecovery(
     serving.length > 0
       ? {
           says: `The Kubernetes API responds on ${serving.join(', ')}, but not at the VIP: ${why}`,

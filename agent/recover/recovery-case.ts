@@ -1,12 +1,12 @@
 import type { EtcdRestore } from '../../rack/memory/etcd-restore.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
-import type { AddWish } from '../node/add/run-node-add.ts';
-import type { Returned } from '../node/returned/find-returned.ts';
-import type { RebootWish } from '../power/reboot/run-reboot.ts';
+import type { AddPolicy } from '../node/add/run-node-add.ts';
+import type { ReturnedMachine } from '../node/returned/find-returned.ts';
+import type { RebootPolicy } from '../power/reboot/run-reboot.ts';
 import type { ClusterFacts } from '../status/cluster-facts.ts';
 import type { BadAccess } from './looking/look-at-access.ts';
-import type { SwitchState } from './looking/look-at-switches.ts';
+import type { RecoveryPowerState } from './looking/look-at-switches.ts';
 import type { VipFacts } from './looking/look-at-vip.ts';
 
 /** The state reported by the machines and Kubernetes, plus what the journal records. */
@@ -17,11 +17,11 @@ export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernet
   /** Machines whose install started but was not confirmed. */
   readonly installing?: readonly string[];
   readonly badAccess?: readonly BadAccess[];
-  readonly returned?: readonly Returned[];
+  readonly returned?: readonly ReturnedMachine[];
   /** Per out-of-service machine: the volumes that have too few replicas without it. */
   readonly shortages?: ReadonlyMap<string, readonly string[]>;
   /** Power state per non-voting control plane, where its power control is reachable. */
-  readonly switches?: ReadonlyMap<string, SwitchState>;
+  readonly switches?: ReadonlyMap<string, RecoveryPowerState>;
   readonly vip?: VipFacts;
   /** Per control plane: the durations of etcd's recent slow disk syncs. */
   readonly slowSyncs?: ReadonlyMap<string, readonly string[]>;
@@ -47,7 +47,7 @@ export interface RecoveryCase {
   readonly recover: (
     rack: OpenRack,
     finding: RecoveryFinding,
-    wish: AddWish & RebootWish,
+    wish: AddPolicy & RebootPolicy,
     facts: RecoveryFacts,
   ) => Promise<RunOutcome>;
 }

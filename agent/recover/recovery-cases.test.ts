@@ -3,24 +3,24 @@ import { describe, expect, it } from 'vitest';
 import type { NodeFacts } from '../status/cluster-facts.ts';
 import {
   flux,
+  healthyCluster,
   leaderless,
   machines,
   members,
+  memberView,
   memory,
   nodes,
+  noResponse,
   off,
   running,
-  silent,
-  voice,
-  well,
 } from '../status/testing/well-cluster.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases, recoveryKinds } from './recovery-cases.ts';
 
-const without3 = [1, 2].map((id) => ({ etcd: { ...voice(id), members: members.slice(0, 2) } }));
+const without3 = [1, 2].map((id) => ({ etcd: { ...memberView(id), members: members.slice(0, 2) } }));
 const removed = { name: 'cp-3', macs: ['3c:ec:ef:00:00:03'], at: '2026-12-17T03:00:00.000Z', isReplaced: false };
 
-const silentWorker = machines().map((one) => (one.role === 'worker' ? { ...one, talos: silent } : one));
+const silentWorker = machines().map((one) => (one.role === 'worker' ? { ...one, talos: noResponse } : one));
 const dead = (more: Partial<NodeFacts>) => ({
   machines: silentWorker,
   kubernetes: {
@@ -29,10 +29,13 @@ const dead = (more: Partial<NodeFacts>) => ({
   },
 });
 
-const refusing = { talos: { silence: 'its certificate is not good yet', isOfKeys: true }, etcd: silent } as const;
+const refusing = {
+  talos: { silence: 'its certificate is not good yet', isCertificateError: true },
+  etcd: noResponse,
+} as const;
 const timeless = {
   talos: { ...running, stage: 'booting', unmetConditions: ['time: time is not synced'] },
-  etcd: silent,
+  etcd: noResponse,
 };
 
 const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string[]])[] = [
@@ -62,13 +65,15 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   ],
   [
     'etcd is full',
-    { machines: machines({ etcd: { ...voice(1), errors: ['memberID:1 alarm:NOSPACE '] } }) },
+    { machines: machines({ etcd: { ...memberView(1), errors: ['memberID:1 alarm:NOSPACE '] } }) },
     ['etcd-full'],
   ],
   [
     'all members report one as corrupt',
     {
-      machines: machines(...[1, 2, 3].map((id) => ({ etcd: { ...voice(id), errors: ['memberID:2 alarm:CORRUPT '] } }))),
+      machines: machines(
+        ...[1, 2, 3].map((id) => ({ etcd: { ...memberView(id), errors: ['memberID:2 alarm:CORRUPT '] } })),
+      ),
     },
     ['etcd-corrupt cp-2'],
   ],
@@ -84,7 +89,7 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   ],
   [
     'a machine has lost its config',
-    { machines: machines({}, { talos: { ...running, stage: 'maintenance' }, etcd: silent }) },
+    { machines: machines({}, { talos: { ...running, stage: 'maintenance' }, etcd: noResponse }) },
     ['config-lost cp-2'],
   ],
   [
@@ -92,7 +97,7 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     { machines: machines().map((one) => ({ ...one, ...off })) },
     ['rack-silent', 'quorum-lost'],
   ],
-  ['a control plane has left etcd', { machines: machines(...without3, { etcd: silent }) }, ['etcd-left cp-3']],
+  ['a control plane has left etcd', { machines: machines(...without3, { etcd: noResponse }) }, ['etcd-left cp-3']],
   [
     'a leader election is in progress',
     { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) },
@@ -101,30 +106,36 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   [
     'etcd is full and corrupt',
     {
-      machines: machines({ etcd: { ...voice(1), errors: ['memberID:1 alarm:NOSPACE ', 'memberID:2 alarm:CORRUPT '] } }),
+      machines: machines({
+        etcd: { ...memberView(1), errors: ['memberID:1 alarm:NOSPACE ', 'memberID:2 alarm:CORRUPT '] },
+      }),
     },
     ['etcd-corrupt cp-2'],
   ],
   ['one member is partitioned', { machines: machines({}, { etcd: leaderless(2) }) }, ['etcd-cut-off cp-2']],
-  ['etcd does not start on one member', { machines: machines({}, { etcd: silent }) }, ['etcd-member-stuck cp-2']],
+  ['etcd does not start on one member', { machines: machines({}, { etcd: noResponse }) }, ['etcd-member-stuck cp-2']],
   [
     'a learner never started',
-    { machines: machines({ etcd: { ...voice(1), members: [...members, { id: 4n, hostname: '', isLearner: true }] } }) },
+    {
+      machines: machines({
+        etcd: { ...memberView(1), members: [...members, { id: 4n, hostname: '', isLearner: true }] },
+      }),
+    },
     ['etcd-member-stuck'],
   ],
   [
     'etcd cannot tell which member is corrupt',
-    { machines: machines({ etcd: { ...voice(1), errors: ['alarm:CORRUPT '] } }) },
+    { machines: machines({ etcd: { ...memberView(1), errors: ['alarm:CORRUPT '] } }) },
     ['etcd-corrupt'],
   ],
   [
     'two members are reported corrupt',
-    { machines: machines({ etcd: { ...voice(1), errors: [2, 3].map((id) => `memberID:${id} alarm:CORRUPT `) } }) },
+    { machines: machines({ etcd: { ...memberView(1), errors: [2, 3].map((id) => `memberID:${id} alarm:CORRUPT `) } }) },
     ['etcd-corrupt'],
   ],
   [
     'a restore has bootstrapped a machine, whose data is new',
-    { machines: machines({ etcd: silent }, off, off), restore: 'told' },
+    { machines: machines({ etcd: noResponse }, off, off), restore: 'told' },
     ['restore-unfinished'],
   ],
   [
@@ -135,7 +146,7 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   [
     'a removed machine is running again',
     {
-      machines: machines(...without3, { etcd: silent }),
+      machines: machines(...without3, { etcd: noResponse }),
       memory: { ...memory, installed: new Set(), removed: [removed] },
     },
     ['control-plane-missing cp-3'],
@@ -159,20 +170,20 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
 
 describe('findCases', () => {
   it.each(cases)('when %s', (_when, change, expected) => {
-    const found = findCases({ ...well, ...change });
+    const found = findCases({ ...healthyCluster, ...change });
     expect(found.map(({ row, finding }) => [row.kind, finding.machine].join(' ').trim())).toEqual(expected);
   });
 
   it("returns the requested case, but puts a control plane's time sync before a restore", () => {
     const kinds = (change: Partial<RecoveryFacts>, kind: string) =>
-      findCases({ ...well, ...change }, kind).map(({ row }) => row.kind);
+      findCases({ ...healthyCluster, ...change }, kind).map(({ row }) => row.kind);
     expect(kinds({ ...dead({}), restore: 'lives' }, 'worker-dead')).toEqual(['worker-dead']);
     expect(kinds({ machines: machines({ etcd: leaderless(1) }, timeless, off) }, 'quorum-lost')[0]).toBe('clock-wrong');
     expect(() => kinds({}, 'dead')).toThrow('unknown recovery case');
   });
 
   it('removes no member based on responses from a removed machine at its address', () => {
-    const facts = { ...well, machines: machines({}, {}, { etcd: silent }), returned: [removed] };
+    const facts = { ...healthyCluster, machines: machines({}, {}, { etcd: noResponse }), returned: [removed] };
     expect(findCases(facts, 'etcd-member-stuck')[0]?.row.kind).toBe('removed-returned');
   });
 
@@ -182,7 +193,7 @@ describe('findCases', () => {
   });
 
   it('reports the evidence and the remaining fault tolerance', () => {
-    const [first] = findCases({ ...well, machines: machines({}, off) });
+    const [first] = findCases({ ...healthyCluster, machines: machines({}, off) });
     expect(first?.finding).toEqual({
       machine: 'cp-2',
       says: 'cp-2 is dead, but etcd has quorum: no data is lost, and etcd tolerates no further failure until it is replaced',

@@ -1,6 +1,6 @@
 import { defineFault } from '../../core/fault.ts';
-import { accessEnded } from './cases/access-ended.ts';
-import { rackSilent } from './cases/by-hand.ts';
+import { accessExpired } from './cases/access-ended.ts';
+import { rackUnreachable } from './cases/by-hand.ts';
 import { clockWrong } from './cases/clock-wrong.ts';
 import { configLost, halfInstalled } from './cases/config-lost.ts';
 import { controlPlaneDead } from './cases/control-plane-dead.ts';
@@ -13,7 +13,7 @@ import { etcdLeft, rebootUnfinished } from './cases/etcd/etcd-left.ts';
 import { etcdMemberStuck } from './cases/etcd/etcd-member-stuck.ts';
 import { etcdSlow } from './cases/etcd/etcd-slow.ts';
 import { quorumLost, restoreUnfinished } from './cases/etcd/quorum-lost.ts';
-import { keysRefused } from './cases/keys-refused.ts';
+import { certificateRejected } from './cases/keys-refused.ts';
 import { removedReturned } from './cases/removed-returned.ts';
 import { vipDoubled, vipLost } from './cases/shared-address.ts';
 import { machineBack, workerAway, workerDead } from './cases/worker-dead.ts';
@@ -21,11 +21,11 @@ import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-ca
 
 /** All recovery cases, most severe first. One run repairs only the first that matches. */
 const recoveryCases: readonly RecoveryCase[] = [
-  rackSilent,
+  rackUnreachable,
   removedReturned,
   // Bring back machines that are alive but blocked before trying anything destructive.
-  keysRefused('controlplane'),
-  accessEnded,
+  certificateRejected('controlplane'),
+  accessExpired,
   clockWrong('controlplane'),
   controlPlanesOff,
   quorumLost,
@@ -41,7 +41,7 @@ const recoveryCases: readonly RecoveryCase[] = [
   etcdLeft,
   vipDoubled,
   vipLost,
-  keysRefused('worker'),
+  certificateRejected('worker'),
   workerDead,
   machineBack,
   clockWrong('worker'),
@@ -67,10 +67,10 @@ export function findCases(
   kind?: string,
 ): readonly { readonly row: RecoveryCase; readonly finding: RecoveryFinding }[] {
   if (kind !== undefined && !recoveryKinds.includes(kind)) throw noSuchCase({ kind });
-  const isInTheWay = (row: RecoveryCase) =>
+  const takesPriority = (row: RecoveryCase) =>
     row === removedReturned || (kind === quorumLost.kind && row.isMisleading === true);
   return recoveryCases
-    .filter((row) => kind === undefined || row.kind === kind || isInTheWay(row))
+    .filter((row) => kind === undefined || row.kind === kind || takesPriority(row))
     .flatMap((row) => {
       const finding = row.find(facts);
       return finding === undefined ? [] : [{ row, finding }];

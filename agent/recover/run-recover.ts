@@ -1,22 +1,22 @@
 import type { ExitCode } from '../../core/fault.ts';
 import { catalog } from '../../installer/checks/catalog.ts';
-import { isForLife } from '../../rack/memory/check-settings.ts';
+import { isImmutableSetting } from '../../rack/memory/check-settings.ts';
 import type { OpenRack, RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type NodeAddOptions, nodeAddSteps } from '../node/add/run-node-add.ts';
 import { removeDeadPlan } from '../node/remove-dead/remove-dead-plan.ts';
-import { removeDeadSite } from '../node/remove-dead/remove-dead-site.ts';
-import type { RebootWish } from '../power/reboot/run-reboot.ts';
+import { removeDeadDeps } from '../node/remove-dead/remove-dead-site.ts';
+import type { RebootPolicy } from '../power/reboot/run-reboot.ts';
 import { rebootPlan } from '../power/reboot/run-reboot.ts';
-import { ensureEtcdWhole } from './ensure-etcd-whole.ts';
+import { ensureEtcdHealthy } from './ensure-etcd-whole.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
-import { lookAtRack } from './looking/look-at-rack.ts';
+import { readRecoveryFacts } from './looking/look-at-rack.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases } from './recovery-cases.ts';
 import { restoreSteps } from './restore/propose-restore.ts';
 
-export interface RecoverOptions extends NodeAddOptions, RebootWish {
+export interface RecoverOptions extends NodeAddOptions, RebootPolicy {
   /** Repair only this case. Defaults to the most severe one. */
   readonly kind?: string | undefined;
 }
@@ -26,10 +26,10 @@ export interface RecoverOptions extends NodeAddOptions, RebootWish {
  * is approved. Never throws.
  */
 export const runRecover = (options: RecoverOptions, ports: RackPorts): Promise<ExitCode> =>
-  runOnRack({ ...options, ...sortOverrides(options.overrides) }, ports, recover);
+  runOnRack({ ...options, ...splitOverrides(options.overrides) }, ports, recover);
 
 /** Splits `--override` values into preflight check overrides and gate overrides. */
-function sortOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrides' | 'gateOverrides'> {
+function splitOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrides' | 'gateOverrides'> {
   const gateOverrides = new Map<string, string>();
   const overrides: string[] = [];
   for (const text of typed) {
@@ -42,23 +42,25 @@ function sortOverrides(typed: readonly string[]): Pick<RecoverOptions, 'override
 
 function recover(options: RecoverOptions): RackJob {
   return {
-    isFixed: isForLife,
+    isFixed: isImmutableSetting,
     steps: async (rack) => [
       // The gates of an install cannot be overridden.
       ...nodeAddSteps(rack).map((step) => ({ ...step, gates: [] })),
       ...restoreSteps(rack),
       ...controlPlanesOf(options).flatMap((entry) => [
         ...rebootPlan(rack, entry),
-        ...removeDeadPlan(removeDeadSite(rack, entry, { isKubeThere: false })),
+        ...removeDeadPlan(removeDeadDeps(rack, entry, { isKubeReachable: false })),
       ]),
     ],
     async work(rack) {
-      const outcome = await mendWorst(rack, options, await lookAtRack(rack));
+      const outcome = await repairMostSevere(rack, options, await readRecoveryFacts(rack));
       if (outcome.kind !== 'failed' || !outcome.faults.some(({ code }) => code === 'installer/not-silent'))
         return outcome;
       // While a machine is checked for unreachability, it may turn up at another address without its config.
-      const facts = await lookAtRack(rack);
-      return findCases(facts, options.kind)[0]?.row.kind === 'config-lost' ? mendWorst(rack, options, facts) : outcome;
+      const facts = await readRecoveryFacts(rack);
+      return findCases(facts, options.kind)[0]?.row.kind === 'config-lost'
+        ? repairMostSevere(rack, options, facts)
+        : outcome;
     },
   };
 }
@@ -66,12 +68,12 @@ function recover(options: RecoverOptions): RackJob {
 const controlPlanesOf = ({ rackFile }: RecoverOptions) =>
   rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
 
-async function mendWorst(rack: OpenRack, options: RecoverOptions, facts: RecoveryFacts): Promise<RunOutcome> {
+async function repairMostSevere(rack: OpenRack, options: RecoverOptions, facts: RecoveryFacts): Promise<RunOutcome> {
   const { kind, stop, emit, resumeCommand } = options;
   const [first, ...others] = findCases(facts, kind);
   if (first === undefined) {
     if (kind === undefined) {
-      ensureEtcdWhole(facts);
+      ensureEtcdHealthy(facts);
       await ensureKubernetes(rack.cluster, controlPlanesOf(options), stop);
     }
     const what = kind === undefined ? 'nothing to recover' : `case ${kind} was not detected`;

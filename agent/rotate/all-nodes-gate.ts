@@ -2,7 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import { type Gate, pass, stop } from '../../core/plan/gate.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 
-const strangers = defineFault<{ nodes: readonly string[] }>('agent/nodes-left-behind', {
+const nodesLeftOut = defineFault<{ nodes: readonly string[] }>('agent/nodes-left-behind', {
   kind: 'operator',
   exitCode: 3,
   title: ({ nodes }) => `These Kubernetes nodes would not receive the new CA: ${nodes.join(', ')}`,
@@ -18,6 +18,6 @@ export const allNodesGate = (kube: UseKube, names: readonly string[]): Gate => (
   async check(_found, signal) {
     const all = await kube((client) => client.list('v1', 'Node', undefined, signal));
     const nodes = all.map(({ metadata }) => metadata.name).filter((name) => !names.includes(name));
-    return nodes.length === 0 ? pass : stop(strangers({ nodes }));
+    return nodes.length === 0 ? pass : stop(nodesLeftOut({ nodes }));
   },
 });

@@ -6,9 +6,9 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import {
   createAdminKeys,
   createAdminKubeconfig,
-  createAuthorityOf,
+  createClusterCa,
   mergeTalosconfig,
-  type RotatedAuthority,
+  type RotatableCa,
   type TalosSecrets,
 } from '../../talos/index.ts';
 
@@ -16,7 +16,7 @@ import {
  * The local steps of a CA rotation. Each step writes the state that its check reads last, so an interrupted step runs
  * again.
  */
-export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'mint' | 'adopt' | 'forget', Step> {
+export function localCaSteps(rack: OpenRack, authority: RotatableCa): Record<'mint' | 'adopt' | 'forget', Step> {
   const { secrets, ports, options } = rack;
   const common = { after: [], timeout: minutes(5) };
   const read = async () => {
@@ -31,10 +31,10 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
       title: 'Generate the new CA and store it encrypted',
       check: async () => ((await secrets.rotation()) === undefined ? todo('no new CA yet') : done),
       apply: async () =>
-        secrets.keepRotation({
+        secrets.saveRotation({
           authority,
           from: (await read())[authority],
-          to: await createAuthorityOf(authority, ports),
+          to: await createClusterCa(authority, ports),
         }),
     },
     adopt: defineStep<CaRotation>({
@@ -49,7 +49,7 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
       },
       async apply(rotation) {
         const next = { ...(await read()), [authority]: rotation.to };
-        await writeAccess(rack, authority, trustingBoth(next, rotation));
+        await writeClientConfig(rack, authority, trustingBoth(next, rotation));
         await secrets.seal(next);
       },
     }),
@@ -59,17 +59,17 @@ export function keySteps(rack: OpenRack, authority: RotatedAuthority): Record<'m
       title: 'Remove the old CA from the local credentials',
       check: async () => ((await secrets.rotation()) === undefined ? done : todo('the old CA is still stored')),
       async apply() {
-        await writeAccess(rack, authority, await read());
-        await secrets.keepRotation(undefined);
+        await writeClientConfig(rack, authority, await read());
+        await secrets.saveRotation(undefined);
       },
     },
   };
 }
 
 /** Regenerates the talosconfig or kubeconfig next to the rack file from these secrets. */
-async function writeAccess(
+async function writeClientConfig(
   { accessFiles, ports, options }: OpenRack,
-  authority: RotatedAuthority,
+  authority: RotatableCa,
   secrets: TalosSecrets,
 ): Promise<void> {
   const { name: cluster, machines, network } = options.rackFile.spec;

@@ -25,13 +25,13 @@ export const oldPodsGate = (kube: UseKube, since: () => string | undefined): Gat
   title: 'All pods were started after the new CA was added',
   async check(_found, signal) {
     const all: readonly Pod[] = await kube((client) => client.list('v1', 'Pod', undefined, signal));
-    const told = since();
+    const addedAt = since();
     const pods = all.filter(
       (pod) =>
         !['Succeeded', 'Failed'].includes(pod.status?.phase ?? '') &&
         pod.metadata.annotations?.['kubernetes.io/config.mirror'] === undefined &&
         dig(pod, 'spec', 'automountServiceAccountToken') !== false &&
-        (told === undefined || (digText(pod, 'metadata', 'creationTimestamp') ?? '') < told),
+        (addedAt === undefined || (digText(pod, 'metadata', 'creationTimestamp') ?? '') < addedAt),
     );
     return pods.length === 0 ? pass : stop(oldPods({ pods: pods.map(podName) }));
   },

@@ -2,15 +2,15 @@ import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
-import { createAuthorityOf } from '../../talos/index.ts';
+import { createClusterCa } from '../../talos/index.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
-import { provePhase } from './prove-phase.ts';
+import { verifyPhase } from './prove-phase.ts';
 import { rotationPhases, type Side } from './rotation-phases.ts';
 
 const ports = { clock: nodeClock, random: trueRandom };
 const entry = { name: 'cp-1', role: 'controlplane', address: '127.94.9.1', disk: { serial: 'a' } } as const;
-const [from, to] = [await createAuthorityOf('osCa', ports), await createAuthorityOf('osCa', ports)];
+const [from, to] = [await createClusterCa('osCa', ports), await createClusterCa('osCa', ports)];
 const rotation = { authority: 'osCa', from, to } as const;
 
 /** Probes a machine that accepts these CAs. The first one signed its server certificate. */
@@ -26,10 +26,10 @@ async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...S
     },
   });
   const { signal } = new AbortController();
-  return provePhase(entry, { rotation, phase: rotationPhases[phase] }, ports, signal).finally(() => server.close());
+  return verifyPhase(entry, { rotation, phase: rotationPhases[phase] }, ports, signal).finally(() => server.close());
 }
 
-describe('provePhase', () => {
+describe('verifyPhase', () => {
   it('fails the accept phase while certificates from the new CA are rejected', async () => {
     await expect(prove('accept', 'from')).rejects.toMatchObject({ code: expect.stringMatching(/^talos/) as string });
     expect(await prove('accept', 'from', 'to')).toBe(true);

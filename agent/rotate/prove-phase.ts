@@ -10,14 +10,14 @@ import type { RotationPhase, Side } from './rotation-phases.ts';
  * Returns false while it accepts a client that it should reject. Rejects with the connection error if it refuses a
  * client that it should accept.
  */
-export async function provePhase(
+export async function verifyPhase(
   { address, role }: MachineSpec,
   { rotation, phase }: { readonly rotation: CaRotation; readonly phase: RotationPhase },
   ports: { readonly clock: Clock; readonly random: Random },
   signal: AbortSignal,
 ): Promise<boolean> {
   if (rotation.authority === 'kubernetesCa' && role === 'worker') return true;
-  const enter = async (signer: Side): Promise<unknown> => {
+  const connectAs = async (signer: Side): Promise<unknown> => {
     const crt = [...new Set([signer, ...phase.servedBy])].map((side) => rotation[side].crt).join('\n');
     const authority = { crt, key: rotation[signer].key };
     if (rotation.authority === 'osCa') {
@@ -32,13 +32,13 @@ export async function provePhase(
       await client.close();
     }
   };
-  await enter('to');
+  await connectAs('to');
   if (phase.refusesOld !== true) return true;
-  const isRefused = await enter('from').then(
+  const isRefused = await connectAs('from').then(
     () => false,
     () => true,
   );
   // A restarting server refuses every client, so check that the new CA still works.
-  await enter('to');
+  await connectAs('to');
   return isRefused;
 }

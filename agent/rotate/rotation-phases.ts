@@ -1,5 +1,5 @@
 import type { CaRotation } from '../../rack/memory/sealed/ca-rotation.ts';
-import type { Trust } from '../../talos/index.ts';
+import type { CaTrust } from '../../talos/index.ts';
 
 export type Side = 'from' | 'to';
 
@@ -11,7 +11,7 @@ export interface RotationPhase {
    * Returns the CAs that a machine should trust, or `undefined` if it has reached or passed this phase. Unrelated CAs
    * are kept.
    */
-  readonly change: (trust: Trust, rotation: CaRotation) => Trust | undefined;
+  readonly change: (trust: CaTrust, rotation: CaRotation) => CaTrust | undefined;
   /** For verification: a client of the new CA can connect while trusting only these CAs for the server certificate. */
   readonly servedBy: readonly Side[];
   /** For verification: a client of the old CA is rejected. */

@@ -3,13 +3,13 @@ import { inSequence } from '../../core/plan/in-sequence.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import type { RotatedAuthority } from '../../talos/index.ts';
-import { backUpFirst } from '../etcd/backup/back-up-first.ts';
-import { backupSite } from '../etcd/backup/backup-site.ts';
-import { othersGate } from '../upgrade/kubernetes/others-gate.ts';
+import type { RotatableCa } from '../../talos/index.ts';
+import { backupStep } from '../etcd/backup/back-up-first.ts';
+import { backupDeps } from '../etcd/backup/backup-site.ts';
+import { peersReadyGate } from '../upgrade/kubernetes/others-gate.ts';
 import { allNodesGate } from './all-nodes-gate.ts';
 import { changeTrust } from './change-trust.ts';
-import { keySteps } from './key-steps.ts';
+import { localCaSteps } from './key-steps.ts';
 import { oldPodsGate } from './old-pods-gate.ts';
 import { type RotationPhase, rotationPhases } from './rotation-phases.ts';
 
@@ -17,40 +17,40 @@ import { type RotationPhase, rotationPhases } from './rotation-phases.ts';
  * The steps of a CA rotation, in sequence. `machines` must list the control planes first, because they sign the
  * workers' certificates.
  */
-export function rotationPlan(rack: OpenRack, authority: RotatedAuthority, machines: readonly MachineSpec[]): Plan {
+export function rotationPlan(rack: OpenRack, authority: RotatableCa, machines: readonly MachineSpec[]): Plan {
   const { claim, cluster, journal } = rack;
   const { accept, issue, retire } = rotationPhases;
-  const { mint, adopt, forget } = keySteps(rack, authority);
+  const { mint, adopt, forget } = localCaSteps(rack, authority);
   const isKubernetes = authority === 'kubernetesCa';
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
-  const whole = allNodesGate(
+  const allNodes = allNodesGate(
     cluster.kube,
     machines.map(({ name }) => name),
   );
   const gatesOf = (entry: MachineSpec): readonly Gate[] =>
     isKubernetes && entry.role === 'controlplane'
       ? [
-          othersGate(
+          peersReadyGate(
             'kube-apiserver',
             controlPlanes.filter((one) => one !== entry),
             cluster,
           ),
         ]
       : [];
-  const through = (phase: RotationPhase) =>
-    machines.map((entry) => changeTrust(rack, entry, phase, [...gatesOf(entry), whole, claim.gate]));
-  const accepted = through(accept);
+  const stepsForPhase = (phase: RotationPhase) =>
+    machines.map((entry) => changeTrust(rack, entry, phase, [...gatesOf(entry), allNodes, claim.gate]));
+  const accepted = stepsForPhase(accept);
   const acceptedAt = () =>
     journal.entries.findLast(({ record }) => record.type === 'step.confirmed' && record.step === accepted.at(-1)?.id)
       ?.at;
   const steps = [
     claim.step,
-    backUpFirst({ ...backupSite(rack), after: [] }),
-    { ...mint, gates: [whole] },
+    backupStep({ ...backupDeps(rack), after: [] }),
+    { ...mint, gates: [allNodes] },
     ...accepted,
     { ...adopt, gates: isKubernetes ? [oldPodsGate(cluster.kube, acceptedAt)] : [] },
-    ...through(issue),
-    ...through(retire),
+    ...stepsForPhase(issue),
+    ...stepsForPhase(retire),
     forget,
   ];
   return inSequence(steps);

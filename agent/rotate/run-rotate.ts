@@ -1,20 +1,20 @@
 import type { ExitCode } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
-import { authorityWords, rotationUnfinished } from '../../rack/memory/sealed/ca-rotation.ts';
+import { caNames, rotationUnfinished } from '../../rack/memory/sealed/ca-rotation.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import { installedMachines } from '../../rack/run/installed-machines.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { operate } from '../../rack/run/operate.ts';
 import { proposeSteps } from '../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
-import type { RotatedAuthority } from '../../talos/index.ts';
-import { lookAtSystems } from '../upgrade/talos/look-at-systems.ts';
+import type { RotatableCa } from '../../talos/index.ts';
+import { inspectMachines } from '../upgrade/talos/look-at-systems.ts';
 import { upgradeOrder } from '../upgrade/talos/upgrade-order.ts';
 import { rotationPlan } from './rotation-plan.ts';
 
 export interface RotateOptions extends RackOptions {
-  readonly authority: RotatedAuthority;
+  readonly authority: RotatableCa;
   readonly approval: Approval;
   readonly answerTimeout: Millis;
 }
@@ -42,10 +42,10 @@ const rotate = ({ authority, approval, answerTimeout, rackFile: { spec }, emit }
     async propose(rack) {
       const machines = membersOf(rack);
       // Name every machine, so that a locked one is refused instead of skipped.
-      const seen = await lookAtSystems(rack, { only: machines.map(({ name }) => name), answerTimeout });
+      const seen = await inspectMachines(rack, { only: machines.map(({ name }) => name), answerTimeout });
       if ('early' in seen) return seen;
       const plan = rotationPlan(rack, authority, machines);
-      const done = `all machines use the new ${authorityWords[authority]} CA and reject the old one. Back up ${rack.secrets.path} again`;
+      const done = `all machines use the new ${caNames[authority]} CA and reject the old one. Back up ${rack.secrets.path} again`;
       return {
         ...(await proposeSteps(rack, plan, { machines, approval, done })),
         async ensureReady() {

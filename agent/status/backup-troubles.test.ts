@@ -3,11 +3,11 @@ import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { backupNameOf } from '../etcd/backup/backup-name.ts';
 import { drillRestore } from '../etcd/backup/drill/drill-restore.ts';
-import { settleBackup } from '../etcd/backup/settle-backup.ts';
-import { isTrouble, judgeCluster } from './judge-cluster.ts';
+import { uploadAndPrune } from '../etcd/backup/settle-backup.ts';
+import { evaluateStatus, isProblem } from './judge-cluster.ts';
 import { nextCommands } from './next-commands.ts';
 import { readBackupFacts } from './read-backup-facts.ts';
-import { well } from './testing/well-cluster.ts';
+import { healthyCluster } from './testing/well-cluster.ts';
 
 const { signal } = new AbortController();
 const place = { rack: 'lab', folder: '/backups', stateDirectory: '/', signal };
@@ -20,8 +20,8 @@ function computer() {
   const troubles = async () => {
     const backups = await readBackupFacts({ spec: { name: 'lab' }, stateDirectory: '/' }, ports);
     const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: '', talosconfig: '' });
-    return judgeCluster({ ...well, backups }, next)
-      .filter(isTrouble)
+    return evaluateStatus({ ...healthyCluster, backups }, next)
+      .filter(isProblem)
       .map(({ kind, says }) => `${kind} ${says}`);
   };
   return { ports: ports as never, troubles };
@@ -37,7 +37,7 @@ it('reports a failed upload until a later one succeeds', async () => {
   const { ports, troubles } = computer();
   const backup = { path: '/backups/a', from: { isHealthy: false } } as never;
   const settle = (openBucket: () => Promise<undefined>) =>
-    settleBackup({ ...place, backup, keep: {}, keepCopies: {}, openBucket, tell: () => undefined }, ports);
+    uploadAndPrune({ ...place, backup, keep: {}, keepCopies: {}, openBucket, tell: () => undefined }, ports);
   await expect(settle(fail('the key is refused'))).rejects.toThrow('refused');
   expect(await troubles()).toEqual([expect.stringMatching(/^backup-copy-failed .*the key is refused/)]);
   await settle(async () => undefined);

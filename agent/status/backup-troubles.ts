@@ -1,10 +1,10 @@
 import { plural } from '../../core/values/plural.ts';
-import type { TroubleKind } from './trouble-kind.ts';
+import type { StatusRule } from './trouble-kind.ts';
 
 /** How long a successful restore test counts as current. */
-const drillHoldsDays = 30;
+const drillValidDays = 30;
 
-const failed = (chore: 'drill' | 'copy', what: string, command: string): TroubleKind => ({
+const failed = (chore: 'drill' | 'copy', what: string, command: string): StatusRule => ({
   kind: `backup-${chore}-failed`,
   part: 'backups',
   severity: 'warning',
@@ -15,7 +15,7 @@ const failed = (chore: 'drill' | 'copy', what: string, command: string): Trouble
 });
 
 /** Status rules for the etcd backups on this computer. */
-export const backupTroubles: readonly TroubleKind[] = [
+export const backupRules: readonly StatusRule[] = [
   failed('drill', 'The last restore test', 'drill etcd-restore'),
   failed('copy', 'The last backup upload to the bucket', 'backup etcd'),
   {
@@ -52,7 +52,7 @@ export const backupTroubles: readonly TroubleKind[] = [
     find({ backups }, { rackwright }) {
       if (backups?.ageHours === undefined) return [];
       const { drill } = backups;
-      if (drill !== undefined && drill.ageDays <= drillHoldsDays) return [];
+      if (drill !== undefined && drill.ageDays <= drillValidDays) return [];
       const since = drill === undefined ? '' : ` since ${drill.date}`;
       return [{ says: `No restore test has been run${since}.`, next: rackwright('drill etcd-restore') }];
     },

@@ -6,16 +6,16 @@ import type { StatusLine } from '../../core/status-line.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { checkCertificates } from '../../rack/access/check-certificates.ts';
 import { clusterAccess } from '../../rack/access/cluster-access.ts';
-import { authorityWords, trustingBoth } from '../../rack/memory/sealed/ca-rotation.ts';
+import { caNames, trustingBoth } from '../../rack/memory/sealed/ca-rotation.ts';
 import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { createAdminKubeconfig } from '../../talos/index.ts';
-import { type ClusterFacts, told } from './cluster-facts.ts';
-import { judgeCluster } from './judge-cluster.ts';
-import { nextCommands, type TypedFiles } from './next-commands.ts';
+import { type ClusterFacts, responseOf } from './cluster-facts.ts';
+import { evaluateStatus } from './judge-cluster.ts';
+import { type CommandPaths, nextCommands } from './next-commands.ts';
 import { readBackupFacts } from './read-backup-facts.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
-import { recallFacts } from './recall-facts.ts';
+import { readJournalFacts } from './recall-facts.ts';
 
 export interface StatusJob {
   readonly spec: RackSpec;
@@ -23,7 +23,7 @@ export interface StatusJob {
   readonly accessFiles: AccessFiles;
   readonly journalPath: string;
   /** File paths for the suggested next commands. */
-  readonly typed: TypedFiles;
+  readonly typed: CommandPaths;
   /** Returns the PID of the process that is working on the rack, if any. */
   readonly writerOf: () => Promise<number | undefined>;
 }
@@ -56,15 +56,15 @@ export async function checkStatus(
   );
   // Use a temporary kubeconfig issued from the secrets: the one next to the rack file may be missing or expired.
   const cluster = clusterAccess({ spec, secrets, accessFiles, files: { readText: async () => kubeconfig } });
-  const memory = await recallFacts(journalPath, spec, ports);
+  const memory = await readJournalFacts(journalPath, spec, ports);
   const [answers, keys, backups, workingPid] = await Promise.all([
-    readClusterFacts({ spec, cluster, removed: told(memory)?.removed }, ports.clock),
+    readClusterFacts({ spec, cluster, removed: responseOf(memory)?.removed }, ports.clock),
     readCertificates({ secrets, accessFiles, warnDays }, ports),
     readBackupFacts({ spec, stateDirectory: dirname(journalPath) }, ports),
     writerOf(),
   ]);
   const working = workingPid === undefined ? {} : { workingPid };
-  return judgeCluster(
+  return evaluateStatus(
     {
       talosVersion: spec.talos.version,
       ...answers,
@@ -72,7 +72,7 @@ export async function checkStatus(
       memory,
       backups,
       ...working,
-      rotating: rotation && authorityWords[rotation.authority],
+      rotating: rotation && caNames[rotation.authority],
     },
     nextCommands(typed),
   );

@@ -14,15 +14,15 @@ export interface ClusterFacts {
   /** The version in the rack file. */
   readonly talosVersion: string;
   readonly machines: readonly MachineFacts[];
-  readonly kubernetes: KubernetesFacts | Silence;
+  readonly kubernetes: KubernetesFacts | NoResponse;
   /** Absent if LINSTOR is not installed. */
-  readonly storage?: readonly StorageLine[] | Silence;
+  readonly storage?: readonly StorageLine[] | NoResponse;
   readonly certificates: readonly Pick<CertificateFinding, 'name' | 'daysLeft' | 'verdict'>[];
   /** Certificates and keys that are unreadable, or that the machines would reject. */
   readonly keyProblems: readonly Pick<FaultView, 'title'>[];
   /** The CA with an unfinished rotation, as named on the command line. */
   readonly rotating?: string | undefined;
-  readonly memory: MemoryFacts | Silence;
+  readonly memory: JournalFacts | NoResponse;
   /** Absent if backups were not checked. */
   readonly backups?: BackupFacts;
   /** The process that is currently working on this rack. */
@@ -41,28 +41,28 @@ export interface BackupFacts {
 }
 
 /** A query that failed or timed out, with the reason. */
-export interface Silence {
+export interface NoResponse {
   readonly silence: string;
   /** The reason is a full sentence about a specific cause, such as that the machine belongs to another cluster. */
   readonly isExplained?: true;
   /** A host responded, but one side rejected the other's certificate. */
-  readonly isOfKeys?: true;
+  readonly isCertificateError?: true;
 }
 
 export interface MachineFacts extends Pick<MachineSpec, 'name' | 'role' | 'address'> {
   /** In stage `maintenance` the machine is waiting for a config and has no version to compare. */
-  readonly talos: MachineStage | Silence;
+  readonly talos: MachineStage | NoResponse;
   /**
    * MAC addresses of the host that accepts the cluster's credentials at this address. Read only where a removed machine
    * might respond.
    */
   readonly macs?: readonly string[];
   /** The status of this control plane's etcd member. Absent for workers. */
-  readonly etcd?: EtcdVoice | Silence;
+  readonly etcd?: EtcdMemberView | NoResponse;
 }
 
 /** One etcd member's own view of the cluster. */
-export interface EtcdVoice {
+export interface EtcdMemberView {
   readonly id: bigint;
   readonly hasLeader: boolean;
   /** Errors and alarms, as etcd words them. */
@@ -87,7 +87,7 @@ export interface NodeFacts {
   readonly isOutOfService?: boolean;
 }
 
-export interface MemoryFacts {
+export interface JournalFacts {
   /** The first install has not bootstrapped etcd yet, so there is no cluster to check. */
   readonly isInstalling: boolean;
   /** Machines that were installed from this computer. */
@@ -113,10 +113,10 @@ export interface UnfinishedStep {
   readonly command?: string;
 }
 
-export const isSilent = (one: object): one is Silence => 'silence' in one;
+export const isNoResponse = (one: object): one is NoResponse => 'silence' in one;
 /** Returns the response, or `undefined` if there was none. */
-export const told = <Facts extends object>(one: Facts | Silence | undefined): Facts | undefined =>
-  one === undefined || isSilent(one) ? undefined : one;
+export const responseOf = <Facts extends object>(one: Facts | NoResponse | undefined): Facts | undefined =>
+  one === undefined || isNoResponse(one) ? undefined : one;
 /** Whether no machine is reachable, in which case the cause is not a single machine or etcd. */
-export const isRackSilent = (machines: ClusterFacts['machines']): boolean =>
-  machines.length > 1 && machines.every(({ talos }) => isSilent(talos) && talos.isExplained !== true);
+export const isRackUnreachable = (machines: ClusterFacts['machines']): boolean =>
+  machines.length > 1 && machines.every(({ talos }) => isNoResponse(talos) && talos.isExplained !== true);

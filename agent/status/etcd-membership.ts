@@ -1,9 +1,9 @@
-import { type ClusterFacts, type EtcdVoice, type MachineFacts, told } from './cluster-facts.ts';
+import { type ClusterFacts, type EtcdMemberView, type MachineFacts, responseOf } from './cluster-facts.ts';
 
 /** The state of the etcd cluster, combined from each member's own view. */
 export interface EtcdMembership {
   /** Voters and learners as a member lists them, or else the control planes in the rack file. */
-  readonly members: readonly EtcdSeat[];
+  readonly members: readonly EtcdMemberState[];
   /** The quorum: the number of votes needed for a write. */
   readonly majority: number;
   /** The number of reachable voters that have a leader. */
@@ -12,7 +12,7 @@ export interface EtcdMembership {
   readonly hasLeader: boolean;
 }
 
-export interface EtcdSeat {
+export interface EtcdMemberState {
   /** Absent if no member list is available. */
   readonly id?: bigint;
   readonly name: string;
@@ -20,21 +20,21 @@ export interface EtcdSeat {
   /** The member's machine in the rack file. */
   readonly machine?: MachineFacts;
   /** Absent if the member is unreachable. */
-  readonly voice?: EtcdVoice;
+  readonly voice?: EtcdMemberView;
 }
 
 export function etcdMembership({ machines }: Pick<ClusterFacts, 'machines'>): EtcdMembership {
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
-  const seats = controlPlanes.map((machine) => {
-    const voice = told(machine.etcd);
+  const controlPlaneMembers = controlPlanes.map((machine) => {
+    const voice = responseOf(machine.etcd);
     return { name: machine.name, isLearner: false, machine, ...(voice === undefined ? {} : { voice }) };
   });
-  const voices = seats.flatMap(({ voice }) => voice ?? []);
-  const list = voices.find((one) => one.members !== undefined)?.members;
-  const members = list?.map(({ id, hostname, isLearner }): EtcdSeat => {
+  const views = controlPlaneMembers.flatMap(({ voice }) => voice ?? []);
+  const list = views.find((one) => one.members !== undefined)?.members;
+  const members = list?.map(({ id, hostname, isLearner }): EtcdMemberState => {
     // Match by ID: a dead member and a live one may have the same name.
-    const own = seats.find(({ voice }) => voice?.id === id);
-    const named = seats.find(({ name }) => name === hostname)?.machine;
+    const own = controlPlaneMembers.find(({ voice }) => voice?.id === id);
+    const named = controlPlaneMembers.find(({ name }) => name === hostname)?.machine;
     if (own !== undefined) return { ...own, id, isLearner };
     return {
       id,
@@ -43,12 +43,12 @@ export function etcdMembership({ machines }: Pick<ClusterFacts, 'machines'>): Et
       ...(named === undefined ? {} : { machine: named }),
     };
   });
-  const all = members ?? seats;
+  const all = members ?? controlPlaneMembers;
   const voters = all.filter(({ isLearner }) => !isLearner);
   return {
     members: all,
     majority: Math.floor(voters.length / 2) + 1,
     voting: voters.filter(({ voice }) => voice?.hasLeader === true).length,
-    hasLeader: voices.some((one) => one.hasLeader),
+    hasLeader: views.some((one) => one.hasLeader),
   };
 }

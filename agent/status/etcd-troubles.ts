@@ -1,13 +1,13 @@
 import { plural } from '../../core/values/plural.ts';
-import { isRackSilent, type MachineFacts, told } from './cluster-facts.ts';
-import { type EtcdSeat, etcdMembership } from './etcd-membership.ts';
-import type { TroubleKind } from './trouble-kind.ts';
+import { isRackUnreachable, type MachineFacts, responseOf } from './cluster-facts.ts';
+import { type EtcdMemberState, etcdMembership } from './etcd-membership.ts';
+import type { StatusRule } from './trouble-kind.ts';
 
 /**
  * Status rules for etcd. None relies on a request that needs quorum: without quorum a real member hangs on those for 14
  * s, but reports immediately that it has no leader.
  */
-export const etcdTroubles: readonly TroubleKind[] = [
+export const etcdRules: readonly StatusRule[] = [
   {
     kind: 'etcd-silent',
     part: 'etcd',
@@ -15,7 +15,11 @@ export const etcdTroubles: readonly TroubleKind[] = [
     find({ machines }, { rackwright }) {
       const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
       const [first] = controlPlanes;
-      if (first === undefined || isRackSilent(machines) || controlPlanes.some(({ etcd }) => told(etcd) !== undefined))
+      if (
+        first === undefined ||
+        isRackUnreachable(machines) ||
+        controlPlanes.some(({ etcd }) => responseOf(etcd) !== undefined)
+      )
         return [];
       const says = `No etcd member is reachable (${namesOf(controlPlanes)}): quorum is unknown.`;
       return [{ says, next: rackwright(`describe machine ${first.name}`) }];
@@ -71,13 +75,13 @@ export const etcdTroubles: readonly TroubleKind[] = [
     find(facts, { rackwright, talosctl }) {
       const { members, majority, voting, hasLeader } = etcdMembership(facts);
       if (!hasLeader) return [];
-      const rest = restOf(voting - majority);
+      const rest = describeFaultTolerance(voting - majority);
       return members
         .filter(({ voice }) => voice?.hasLeader !== true)
         .map(({ name, machine, voice }) => {
           const says = `${name} is not participating in etcd${voice === undefined ? '' : ': it cannot reach the other members'}; ${rest}.`;
           if (machine === undefined) return { says, next: talosctl(addressOfAny(members), 'etcd members') };
-          const isThere = told(machine.talos) !== undefined;
+          const isThere = responseOf(machine.talos) !== undefined;
           const next = isThere
             ? talosctl(machine.address, 'service etcd')
             : rackwright(`reset ${name}`, '--dead --dry-run');
@@ -95,7 +99,7 @@ export const etcdTroubles: readonly TroubleKind[] = [
       const left = facts.machines.filter(
         ({ name, role, talos }) =>
           role === 'controlplane' &&
-          told(talos)?.stage === 'running' &&
+          responseOf(talos)?.stage === 'running' &&
           !members.some((seat) => seat.machine?.name === name),
       );
       return left.map(({ name, address }) => ({
@@ -124,12 +128,12 @@ export const etcdTroubles: readonly TroubleKind[] = [
  * Describes the remaining fault tolerance. `spare` is the number of reachable voters beyond quorum. If it is negative,
  * a member that still reports a leader may not have noticed the loss yet.
  */
-function restOf(spare: number): string {
+function describeFaultTolerance(spare: number): string {
   if (spare > 0) return `etcd tolerates ${plural(spare, 'more failure')}`;
   return spare === 0 ? 'one more failure loses quorum' : 'quorum may already be lost';
 }
 
-const addressOfAny = (members: readonly EtcdSeat[]): string =>
+const addressOfAny = (members: readonly EtcdMemberState[]): string =>
   members.find(({ voice }) => voice?.hasLeader === true)?.machine?.address ?? '';
 
 const namesOf = (those: readonly Pick<MachineFacts, 'name'>[]) => those.map(({ name }) => name).join(', ');

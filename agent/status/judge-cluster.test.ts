@@ -1,34 +1,34 @@
 import { describe, expect, it } from 'vitest';
-import { createProgram, leavesOf } from '../../bin/create-program.ts';
+import { createProgram, leafCommands } from '../../bin/create-program.ts';
 import { CliWorld } from '../../test/fakes/cli-world.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
-import { isTrouble, judgeCluster } from './judge-cluster.ts';
+import { evaluateStatus, isProblem } from './judge-cluster.ts';
 import { nextCommands } from './next-commands.ts';
 import {
   flux,
+  healthyCluster,
   leaderless,
   machines,
   members,
+  memberView,
   memory,
   names,
   nodes,
+  noResponse,
   off,
   running,
-  silent,
   talosVersion,
-  voice,
-  well,
   worker,
 } from './testing/well-cluster.ts';
 
 const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: 'lab.kubeconfig', talosconfig: 'lab.talosconfig' });
 const troubles = (change: Partial<ClusterFacts>) =>
-  judgeCluster({ ...well, ...change }, next)
-    .filter(isTrouble)
+  evaluateStatus({ ...healthyCluster, ...change }, next)
+    .filter(isProblem)
     .map(({ kind, says, next: command = '' }) => [kind, says, command].join(' | '));
 
 const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
-  ['LINSTOR is unreachable', { storage: silent }, /^storage-silent \| .*no response/],
+  ['LINSTOR is unreachable', { storage: noResponse }, /^storage-silent \| .*no response/],
   ['LINSTOR has no nodes', { storage: [] }, /^storage-silent \| .*lists no nodes/],
   [
     'a volume is degraded',
@@ -47,7 +47,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   ['all control planes are unreachable', { machines: machines(off, off, off) }, /^etcd-silent \| .*cp-1, cp-2, cp-3/],
   [
     'no machine is reachable',
-    { machines: machines().map((one) => ({ ...one, ...off })), kubernetes: silent },
+    { machines: machines().map((one) => ({ ...one, ...off })), kubernetes: noResponse },
     /^rack-silent \| All 4 machines are unreachable/,
   ],
   [
@@ -67,14 +67,14 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   ],
   [
     'etcd is full',
-    { machines: machines({ etcd: { ...voice(1), errors: ['memberID:1 alarm:NOSPACE'] } }) },
+    { machines: machines({ etcd: { ...memberView(1), errors: ['memberID:1 alarm:NOSPACE'] } }) },
     /^etcd-error \| .*NOSPACE.*etcd alarm list$/,
   ],
   [
     'a control plane has left etcd',
     {
-      machines: machines(...[1, 2].map((id) => ({ etcd: { ...voice(id), members: members.slice(0, 2) } })), {
-        etcd: silent,
+      machines: machines(...[1, 2].map((id) => ({ etcd: { ...memberView(id), members: members.slice(0, 2) } })), {
+        etcd: noResponse,
       }),
     },
     /^etcd-not-a-member \| cp-3/,
@@ -84,7 +84,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     {
       machines: machines(
         ...[1, 2, 3].map((id) => ({
-          etcd: { ...voice(id), members: members.map((one) => ({ ...one, isLearner: one.id === 3n })) },
+          etcd: { ...memberView(id), members: members.map((one) => ({ ...one, isLearner: one.id === 3n })) },
         })),
       ),
     },
@@ -92,13 +92,13 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   ],
   [
     'a worker is unreachable only from this computer',
-    { machines: [...machines().slice(0, 3), { ...worker, talos: silent }] },
+    { machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }] },
     /^machine-silent \| .* reported to Kubernetes .* \| rackwright describe machine node-1 lab.yaml$/,
   ],
   [
     'a worker is dead',
     {
-      machines: [...machines().slice(0, 3), { ...worker, talos: silent }],
+      machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }],
       kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'no word' }) },
     },
     /^machine-silent \| node-1 is unreachable: no response.* \| rackwright reset node-1 lab.yaml --dead --dry-run$/,
@@ -106,7 +106,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   [
     'a machine was never installed',
     {
-      machines: [...machines().slice(0, 3), { ...worker, talos: silent }],
+      machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }],
       memory: { ...memory, installed: new Set(names.slice(0, 3)) },
     },
     /^machine-not-installed \| node-1 .* \| rackwright node add lab.yaml --dry-run$/,
@@ -147,7 +147,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     { memory: { ...memory, frozen: new Map([['node-1', 'it boots again and again']]) } },
     /^machine-frozen \| .*again and again/,
   ],
-  ['Kubernetes is unreachable', { kubernetes: silent }, /^kubernetes-silent \| .* -n 10.0.0.1 containers -k$/],
+  ['Kubernetes is unreachable', { kubernetes: noResponse }, /^kubernetes-silent \| .* -n 10.0.0.1 containers -k$/],
   [
     'a node is not Ready',
     { kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'Node node-1: no' }) } },
@@ -196,9 +196,9 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   ],
 ];
 
-describe('judgeCluster', () => {
+describe('evaluateStatus', () => {
   it('summarizes each part of a healthy cluster and reports no problem', () => {
-    const lines = judgeCluster(well, next);
+    const lines = evaluateStatus(healthyCluster, next);
     expect(new Set(lines.map(({ severity }) => severity))).toEqual(new Set(['ok']));
     expect(lines.map(({ says }) => says)).toEqual([
       '3/3 members healthy, quorum 2.',
@@ -211,7 +211,7 @@ describe('judgeCluster', () => {
   });
 
   it('reports lost quorum first, suggests recover, and suggests removing no member', () => {
-    const all = troubles({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: silent });
+    const all = troubles({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: noResponse });
     expect(all[0]).toMatch(
       /^etcd-majority-lost \| .* 1\/3 members reachable, 2 required\..* at least 1 of cp-2, cp-3.* \| rackwright recover lab.yaml --dry-run$/,
     );
@@ -232,12 +232,12 @@ describe('judgeCluster', () => {
     const files = { rackFile: 'lab.yaml', kubeconfig: 'k', talosconfig: 't', state: '/state' };
     const removed = [{ name: 'cp-9', macs: ['52:54:00:00:00:01'], at: '2026-01-01T00:00:00Z', isReplaced: true }];
     const all = [...cases.map(([, change]) => change), { memory: { ...memory, removed }, workingPid: 7 }];
-    const lines = all.flatMap((change) => judgeCluster({ ...well, ...change }, nextCommands(files)));
+    const lines = all.flatMap((change) => evaluateStatus({ ...healthyCluster, ...change }, nextCommands(files)));
     const ours = new Set(lines.flatMap((line) => (line.next?.startsWith('rackwright ') ? [line.next] : [])));
     expect(ours.size).toBeGreaterThan(10);
     for (const line of ours) {
       const program = createProgram({ world: new CliWorld(), typed: '', end: () => undefined }, '1.2.3');
-      for (const { command } of leavesOf(program)) command.action(() => undefined);
+      for (const { command } of leafCommands(program)) command.action(() => undefined);
       const words = (line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', ''));
       await expect(program.parseAsync(words.slice(1), { from: 'user' }), line).resolves.toBeDefined();
     }
@@ -253,7 +253,11 @@ describe('judgeCluster', () => {
   });
 
   it('reports only how to resume for an interrupted install', () => {
-    const facts = { machines: machines(off, off, off), kubernetes: silent, memory: { ...memory, isInstalling: true } };
+    const facts = {
+      machines: machines(off, off, off),
+      kubernetes: noResponse,
+      memory: { ...memory, isInstalling: true },
+    };
     expect(troubles(facts)).toEqual([expect.stringMatching(/^install-unfinished \| .* \| rackwright up lab.yaml$/)]);
   });
 

@@ -1,34 +1,34 @@
 import { type ClusterPart, clusterParts, type StatusLine, severities } from '../../core/status-line.ts';
 import { plural } from '../../core/values/plural.ts';
-import { backupTroubles } from './backup-troubles.ts';
-import { type ClusterFacts, told } from './cluster-facts.ts';
+import { backupRules } from './backup-troubles.ts';
+import { type ClusterFacts, responseOf } from './cluster-facts.ts';
 import { etcdMembership } from './etcd-membership.ts';
-import { etcdTroubles } from './etcd-troubles.ts';
-import { kubernetesTroubles } from './kubernetes-troubles.ts';
-import { machineTroubles } from './machine-troubles.ts';
+import { etcdRules } from './etcd-troubles.ts';
+import { kubernetesRules } from './kubernetes-troubles.ts';
+import { machineRules } from './machine-troubles.ts';
 import type { NextCommands } from './next-commands.ts';
-import { storageTroubles } from './storage-troubles.ts';
-import type { TroubleKind } from './trouble-kind.ts';
-import { upkeepTroubles } from './upkeep-troubles.ts';
+import { storageRules } from './storage-troubles.ts';
+import type { StatusRule } from './trouble-kind.ts';
+import { localStateRules } from './upkeep-troubles.ts';
 
 /** All status rules. Problems of equal severity are reported in this order. */
-const troubleKinds: readonly TroubleKind[] = [
-  ...etcdTroubles,
-  ...machineTroubles,
-  ...kubernetesTroubles,
-  ...storageTroubles,
-  ...backupTroubles,
-  ...upkeepTroubles,
+const statusRules: readonly StatusRule[] = [
+  ...etcdRules,
+  ...machineRules,
+  ...kubernetesRules,
+  ...storageRules,
+  ...backupRules,
+  ...localStateRules,
 ];
 
 /**
  * Evaluates the facts: returns each problem with a suggested next command, most severe first, followed by a summary of
  * each part.
  */
-export function judgeCluster(facts: ClusterFacts, next: NextCommands): readonly StatusLine[] {
+export function evaluateStatus(facts: ClusterFacts, next: NextCommands): readonly StatusLine[] {
   // During the first install the machines are still at other addresses, so being unreachable is not a problem.
-  const isInstalling = told(facts.memory)?.isInstalling === true;
-  const troubles = (isInstalling ? upkeepTroubles : troubleKinds).flatMap(
+  const isInstalling = responseOf(facts.memory)?.isInstalling === true;
+  const troubles = (isInstalling ? localStateRules : statusRules).flatMap(
     ({ kind, part, severity, find }): StatusLine[] =>
       // A quoted message may already end in a period.
       find(facts, next).map(({ says, next: command }) => ({
@@ -39,15 +39,15 @@ export function judgeCluster(facts: ClusterFacts, next: NextCommands): readonly 
   );
   const summaries = (isInstalling ? [] : clusterParts).flatMap((part): StatusLine[] => {
     const says = summaryOf[part](facts);
-    const isWell = !troubles.some((line) => line.part === part && isTrouble(line));
-    return says === undefined ? [] : [{ severity: isWell ? 'ok' : 'notice', part, kind: 'summary', says }];
+    const isHealthy = !troubles.some((line) => line.part === part && isProblem(line));
+    return says === undefined ? [] : [{ severity: isHealthy ? 'ok' : 'notice', part, kind: 'summary', says }];
   });
   const rankOf = ({ severity }: StatusLine) => severities.indexOf(severity);
   return [...troubles, ...summaries].toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
 /** Whether the line needs action from the operator. */
-export const isTrouble = ({ severity }: StatusLine): boolean => severity === 'critical' || severity === 'warning';
+export const isProblem = ({ severity }: StatusLine): boolean => severity === 'critical' || severity === 'warning';
 
 /** Summarizes the health of each part, shown even alongside its problems. Returns `undefined` if nothing is known. */
 const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | undefined>> = {
@@ -59,24 +59,24 @@ const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | 
   },
   machines({ machines, talosVersion }) {
     const well = machines.filter((machine) => {
-      const talos = told(machine.talos);
+      const talos = responseOf(machine.talos);
       return talos?.stage === 'running' && talos.isReady && talos.version === talosVersion;
     });
     return `${well.length}/${machines.length} machines are ready and run Talos ${talosVersion}.`;
   },
   kubernetes({ kubernetes }) {
-    const nodes = told(kubernetes)?.nodes;
+    const nodes = responseOf(kubernetes)?.nodes;
     if (nodes === undefined) return undefined;
     return `${nodes.filter(({ problem }) => problem === undefined).length}/${nodes.length} nodes are Ready.`;
   },
   storage({ storage }) {
-    const volumes = told(storage)?.filter(({ kind }) => kind === 'volume');
+    const volumes = responseOf(storage)?.filter(({ kind }) => kind === 'volume');
     if (volumes === undefined) return undefined;
     const count = (some: typeof volumes) => new Set(some.map(({ name }) => name)).size;
     return `${count(volumes.filter(({ troubles }) => troubles.length === 0))}/${count(volumes)} volumes are healthy.`;
   },
   flux({ kubernetes }) {
-    const flux = told(kubernetes)?.flux;
+    const flux = responseOf(kubernetes)?.flux;
     if (flux?.kind === 'applied') return `Flux has applied ${flux.revision}.`;
     return flux?.kind === 'busy' ? `Flux is reconciling: ${flux.reason}.` : undefined;
   },
@@ -93,6 +93,6 @@ const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | 
     return `The newest backup is ${plural(Math.round(ageHours), 'hour')} old${drill === undefined ? '' : `; ${tried} on ${drill.date}`}.`;
   },
   journal({ memory }) {
-    return told(memory)?.unfinished.length === 0 ? 'No unfinished steps.' : undefined;
+    return responseOf(memory)?.unfinished.length === 0 ? 'No unfinished steps.' : undefined;
   },
 };

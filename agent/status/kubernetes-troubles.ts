@@ -1,15 +1,15 @@
-import { isSilent, told } from './cluster-facts.ts';
-import type { TroubleKind } from './trouble-kind.ts';
+import { isNoResponse, responseOf } from './cluster-facts.ts';
+import type { StatusRule } from './trouble-kind.ts';
 
 /** Status rules for Kubernetes and Flux. */
-export const kubernetesTroubles: readonly TroubleKind[] = [
+export const kubernetesRules: readonly StatusRule[] = [
   {
     kind: 'kubernetes-silent',
     part: 'kubernetes',
     severity: 'critical',
     find({ kubernetes, machines }, { rackwright, talosctl }) {
-      if (!isSilent(kubernetes)) return [];
-      const there = machines.find(({ role, talos }) => role === 'controlplane' && told(talos) !== undefined);
+      if (!isNoResponse(kubernetes)) return [];
+      const there = machines.find(({ role, talos }) => role === 'controlplane' && responseOf(talos) !== undefined);
       const next = there === undefined ? rackwright('get machines') : talosctl(there.address, 'containers -k');
       const { silence, isExplained } = kubernetes;
       return [{ says: isExplained ? `${silence}.` : `The Kubernetes API is unreachable: ${silence}.`, next }];
@@ -21,8 +21,8 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     severity: 'warning',
     find({ kubernetes, machines }, { kubectl }) {
       // An unreachable machine is already reported, and Kubernetes has nothing to add.
-      const silent = new Set(machines.filter(({ talos }) => isSilent(talos)).map(({ name }) => name));
-      return (told(kubernetes)?.nodes ?? []).flatMap(({ name, problem }) =>
+      const silent = new Set(machines.filter(({ talos }) => isNoResponse(talos)).map(({ name }) => name));
+      return (responseOf(kubernetes)?.nodes ?? []).flatMap(({ name, problem }) =>
         problem === undefined || silent.has(name)
           ? []
           : [{ says: `${problem}.`, next: kubectl(`describe node ${name}`) }],
@@ -34,10 +34,12 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     part: 'kubernetes',
     severity: 'warning',
     find({ kubernetes, machines }, { talosctl }) {
-      const nodes = told(kubernetes)?.nodes;
+      const nodes = responseOf(kubernetes)?.nodes;
       if (nodes === undefined) return [];
       return machines
-        .filter(({ name, talos }) => told(talos)?.stage === 'running' && !nodes.some((node) => node.name === name))
+        .filter(
+          ({ name, talos }) => responseOf(talos)?.stage === 'running' && !nodes.some((node) => node.name === name),
+        )
         .map(({ name, address }) => ({
           says: `${name} is running, but is not registered as a Kubernetes node.`,
           next: talosctl(address, 'logs kubelet'),
@@ -49,7 +51,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     part: 'kubernetes',
     severity: 'warning',
     find: ({ kubernetes, machines }, { kubectl }) =>
-      (told(kubernetes)?.nodes ?? [])
+      (responseOf(kubernetes)?.nodes ?? [])
         .filter((node) => !machines.some(({ name }) => name === node.name))
         .map(({ name }) => ({
           says: `Node ${name} is not in the rack file.`,
@@ -61,7 +63,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     part: 'kubernetes',
     severity: 'warning',
     find: ({ kubernetes }, { kubectl }) =>
-      (told(kubernetes)?.nodes ?? [])
+      (responseOf(kubernetes)?.nodes ?? [])
         .filter(({ isCordoned }) => isCordoned)
         .map(({ name }) => ({ says: `${name} is cordoned (SchedulingDisabled).`, next: kubectl(`uncordon ${name}`) })),
   },
@@ -70,7 +72,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     part: 'flux',
     severity: 'warning',
     find({ kubernetes }, { rackwright }) {
-      const flux = told(kubernetes)?.flux;
+      const flux = responseOf(kubernetes)?.flux;
       if (flux?.kind !== 'absent') return [];
       return [
         { says: `The cluster has not been handed off to Flux: ${flux.reason}.`, next: rackwright('up', '--dry-run') },
@@ -82,7 +84,7 @@ export const kubernetesTroubles: readonly TroubleKind[] = [
     part: 'flux',
     severity: 'warning',
     find({ kubernetes }, { kubectl }) {
-      const flux = told(kubernetes)?.flux;
+      const flux = responseOf(kubernetes)?.flux;
       if (flux?.kind !== 'failed') return [];
       const next = kubectl('-n flux-system get gitrepositories,ocirepositories,kustomizations');
       return [{ says: `Flux reconciliation failed: ${flux.reason}.`, next }];

@@ -1,15 +1,15 @@
-import { isRackSilent, isSilent, told } from './cluster-facts.ts';
+import { isNoResponse, isRackUnreachable, responseOf } from './cluster-facts.ts';
 import { etcdMembership } from './etcd-membership.ts';
-import type { TroubleKind } from './trouble-kind.ts';
+import type { StatusRule } from './trouble-kind.ts';
 
 /** Status rules for machines, based on Talos and the journal. */
-export const machineTroubles: readonly TroubleKind[] = [
+export const machineRules: readonly StatusRule[] = [
   {
     kind: 'rack-silent',
     part: 'machines',
     severity: 'critical',
     find: ({ machines }, { rackwright }) =>
-      isRackSilent(machines)
+      isRackUnreachable(machines)
         ? [
             {
               says: `All ${machines.length} machines are unreachable: they are powered off, or this computer cannot reach their network.`,
@@ -24,7 +24,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     severity: 'critical',
     find: ({ machines, memory }, { rackwright }) =>
       machines.flatMap(({ address, macs = [] }) =>
-        (told(memory)?.removed ?? [])
+        (responseOf(memory)?.removed ?? [])
           .filter((one) => one.macs.some((mac) => macs.includes(mac)))
           .map(({ name }) => ({
             says: `The removed ${name} (${macs.join(' ')}) is running from its old disk at ${address}.`,
@@ -37,14 +37,14 @@ export const machineTroubles: readonly TroubleKind[] = [
     part: 'machines',
     severity: 'warning',
     find(facts, { rackwright }) {
-      if (isRackSilent(facts.machines)) return [];
+      if (isRackUnreachable(facts.machines)) return [];
       const { hasLeader } = etcdMembership(facts);
-      const { installed } = told(facts.memory) ?? {};
+      const { installed } = responseOf(facts.memory) ?? {};
       return facts.machines.flatMap(({ name, talos }) => {
-        if (!isSilent(talos) || installed?.has(name) === false) return [];
+        if (!isNoResponse(talos) || installed?.has(name) === false) return [];
         const says = `${name} is unreachable: ${talos.silence}.`;
         const look = rackwright(`describe machine ${name}`);
-        const node = told(facts.kubernetes)?.nodes.find((one) => one.name === name);
+        const node = responseOf(facts.kubernetes)?.nodes.find((one) => one.name === name);
         if (node !== undefined && node.problem === undefined) {
           return [{ says: `${says} Its kubelet reported to Kubernetes within the last minute.`, next: look }];
         }
@@ -62,8 +62,8 @@ export const machineTroubles: readonly TroubleKind[] = [
     find: ({ machines, memory }, { rackwright }) =>
       machines
         .filter(({ name, talos }) => {
-          const isAway = isSilent(talos) || talos.stage === 'maintenance';
-          return isAway && told(memory)?.installed.has(name) === false;
+          const isAway = isNoResponse(talos) || talos.stage === 'maintenance';
+          return isAway && responseOf(memory)?.installed.has(name) === false;
         })
         .map(({ name }) => ({
           says: `${name} is in the rack file, but not installed.`,
@@ -77,7 +77,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     find: ({ machines, memory }, { rackwright }) =>
       machines
         .filter(({ name, talos }) => {
-          return told(talos)?.stage === 'maintenance' && told(memory)?.installed.has(name) !== false;
+          return responseOf(talos)?.stage === 'maintenance' && responseOf(memory)?.installed.has(name) !== false;
         })
         .map(({ name }) => ({
           says: `${name} was installed, but is in maintenance mode without a machine config.`,
@@ -89,7 +89,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     part: 'machines',
     severity: 'warning',
     find: ({ memory }, { rackwright }) =>
-      [...(told(memory)?.frozen ?? [])].map(([name, reason]) => ({
+      [...(responseOf(memory)?.frozen ?? [])].map(([name, reason]) => ({
         says: `${name} is frozen and will not be network-booted: ${reason}.`,
         next: rackwright(`node release ${name}`, '--reason "WHAT WAS FIXED"'),
       })),
@@ -100,10 +100,12 @@ export const machineTroubles: readonly TroubleKind[] = [
     severity: 'warning',
     find: ({ machines, kubernetes }, { talosctl }) =>
       machines.flatMap(({ name, address, talos }) => {
-        if (isSilent(talos) || talos.stage === 'maintenance' || (talos.stage === 'running' && talos.isReady)) return [];
+        if (isNoResponse(talos) || talos.stage === 'maintenance' || (talos.stage === 'running' && talos.isReady))
+          return [];
         // The Kubernetes rules report node readiness in more detail.
-        const isTold = (condition: string) => condition.startsWith('nodeReady') && !isSilent(kubernetes);
-        const unmet = talos.unmetConditions.filter((condition) => !isTold(condition));
+        const isReportedByKubernetes = (condition: string) =>
+          condition.startsWith('nodeReady') && !isNoResponse(kubernetes);
+        const unmet = talos.unmetConditions.filter((condition) => !isReportedByKubernetes(condition));
         if (talos.stage === 'running' && talos.unmetConditions.length > 0 && unmet.length === 0) return [];
         const why = unmet.length === 0 ? '' : `: ${unmet.join('; ')}`;
         return [{ says: `${name} is ${talos.stage} and not ready${why}.`, next: talosctl(address, 'services') }];
@@ -115,7 +117,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     severity: 'warning',
     find: ({ machines, talosVersion }, { rackwright }) =>
       machines.flatMap(({ name, talos }) => {
-        if (isSilent(talos) || talos.stage === 'maintenance' || talos.version === talosVersion) return [];
+        if (isNoResponse(talos) || talos.stage === 'maintenance' || talos.version === talosVersion) return [];
         const says = `${name} runs Talos ${talos.version}, but the rack file specifies ${talosVersion}.`;
         return [{ says, next: rackwright('upgrade', '--dry-run') }];
       }),
@@ -125,7 +127,7 @@ export const machineTroubles: readonly TroubleKind[] = [
     part: 'machines',
     severity: 'notice',
     find: ({ memory }, { rackwright }) =>
-      (told(memory)?.removed ?? []).map(({ name, macs, at, isReplaced }) => ({
+      (responseOf(memory)?.removed ?? []).map(({ name, macs, at, isReplaced }) => ({
         says: `The ${name} removed on ${at.slice(0, 10)} (${macs.join(' ')}) will not be network-booted until its disk is wiped and it is released.`,
         next: rackwright(`node release ${name}`, `${isReplaced ? `--mac ${macs[0] ?? ''} ` : ''}--reason "DISK WIPED"`),
       })),

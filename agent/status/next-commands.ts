@@ -1,5 +1,5 @@
 /** File paths relative to where the command was run, quoted for a shell. */
-export interface TypedFiles {
+export interface CommandPaths {
   readonly rackFile: string;
   readonly kubeconfig: string;
   readonly talosconfig: string;
@@ -16,7 +16,7 @@ export interface NextCommands {
   readonly talosctl: (address: string, words: string) => string;
 }
 
-export const nextCommands = ({ rackFile, kubeconfig, talosconfig, state }: TypedFiles): NextCommands => ({
+export const nextCommands = ({ rackFile, kubeconfig, talosconfig, state }: CommandPaths): NextCommands => ({
   rackwright(words, flags) {
     const more = [flags, state === undefined ? undefined : `--state ${state}`].filter((part) => part !== undefined);
     return ['rackwright', words, rackFile, ...more].join(' ');

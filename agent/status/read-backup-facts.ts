@@ -1,9 +1,9 @@
 import type { Clock, Files, LargeFiles } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { backupsIn } from '../etcd/backup/backup-site.ts';
-import { recallDrill } from '../etcd/backup/drill/last-drill.ts';
-import { recallFailure } from '../etcd/backup/drill/last-failure.ts';
+import { backupDirectoryIn } from '../etcd/backup/backup-site.ts';
+import { readLastDrill } from '../etcd/backup/drill/last-drill.ts';
+import { readLastFailure } from '../etcd/backup/drill/last-failure.ts';
 import { findNewestBackup } from '../etcd/backup/list-backups.ts';
 import type { BackupFacts } from './cluster-facts.ts';
 
@@ -19,12 +19,12 @@ export async function readBackupFacts(
   },
 ): Promise<BackupFacts> {
   const hoursSince = (at: string) => (ports.clock.now().getTime() - (parseTimestamp(at) ?? 0)) / hour;
-  const newest = await findNewestBackup({ rack: spec.name, folder: backupsIn(stateDirectory) }, ports);
-  const drill = await recallDrill(stateDirectory, ports.files);
+  const newest = await findNewestBackup({ rack: spec.name, folder: backupDirectoryIn(stateDirectory) }, ports);
+  const drill = await readLastDrill(stateDirectory, ports.files);
   return {
     failures: {
-      drill: await recallFailure('drill', stateDirectory, ports.files),
-      copy: await recallFailure('copy', stateDirectory, ports.files),
+      drill: await readLastFailure('drill', stateDirectory, ports.files),
+      copy: await readLastFailure('copy', stateDirectory, ports.files),
     },
     ...(newest === undefined ? {} : { ageHours: hoursSince(newest.takenAt) }),
     ...(spec.backups === undefined ? {} : { everyHours: spec.backups.everyHours }),

@@ -19,82 +19,92 @@ import { type MachineStage, probeTalosMode, readMacs, readStage, type TalosClien
 import { storageReport } from '../storage/storage-report.ts';
 import {
   type ClusterFacts,
-  type EtcdVoice,
-  isSilent,
+  type EtcdMemberView,
+  isNoResponse,
   type KubernetesFacts,
   type MachineFacts,
-  type Silence,
-  told,
+  type NoResponse,
+  responseOf,
 } from './cluster-facts.ts';
 
-interface Asked {
+interface FactSources {
   readonly spec: RackSpec;
   readonly cluster: Pick<ClusterAccess, 'talos' | 'kube'>;
   readonly removed?: readonly { readonly name: string }[] | undefined;
 }
 
 /** One deadline for all queries, so that the whole command takes less than 5 s. */
-const patience: Millis = seconds(2.5);
+const statusTimeout: Millis = seconds(2.5);
 
 /**
  * Queries the machines and Kubernetes in parallel. Anything that does not respond within 2.5 s is reported as
  * unreachable and delays nothing else.
  */
 export async function readClusterFacts(
-  { spec, cluster, removed = [] }: Asked,
+  { spec, cluster, removed = [] }: FactSources,
   clock: Pick<Clock, 'sleep'>,
 ): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage'>> {
   const late = new AbortController();
   const isOver = new AbortController();
-  const silence = { silence: `timed out after ${patience / 1000}s` };
-  const timeIsUp = clock.sleep(patience, isOver.signal).then(() => {
+  const silence = { silence: `timed out after ${statusTimeout / 1000}s` };
+  const timeIsUp = clock.sleep(statusTimeout, isOver.signal).then(() => {
     late.abort();
     return silence;
   });
   /** Races each query against the deadline, because it may not honor the abort signal promptly. */
-  const hear: Hear = (ask) =>
-    Promise.race([ask(late.signal).catch((thrown: unknown) => silenceOf(thrown, late.signal)), timeIsUp]);
+  const query: QueryWithDeadline = (ask) =>
+    Promise.race([ask(late.signal).catch((thrown: unknown) => noResponseFrom(thrown, late.signal)), timeIsUp]);
   try {
     const [machines, kubernetes, volumes] = await Promise.all([
-      Promise.all(spec.machines.map((entry) => readOne(entry, { spec, cluster, removed }, hear))),
-      hear((signal) => cluster.kube((client) => readKubernetes(client, spec, signal))),
-      hear(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),
+      Promise.all(spec.machines.map((entry) => readOne(entry, { spec, cluster, removed }, query))),
+      query((signal) => cluster.kube((client) => readKubernetes(client, spec, signal))),
+      query(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),
     ]);
-    const storage = isSilent(volumes) ? volumes : volumes.reading && storageReport(volumes.reading);
+    const storage = isNoResponse(volumes) ? volumes : volumes.reading && storageReport(volumes.reading);
     // Without Kubernetes it is unknown whether LINSTOR is installed.
-    return { machines, kubernetes, ...(storage === undefined || isSilent(kubernetes) ? {} : { storage }) };
+    return { machines, kubernetes, ...(storage === undefined || isNoResponse(kubernetes) ? {} : { storage }) };
   } finally {
     isOver.abort();
   }
 }
 
-type Hear = <Facts extends object>(ask: (signal: AbortSignal) => Promise<Facts>) => Promise<Facts | Silence>;
+type QueryWithDeadline = <Facts extends object>(
+  ask: (signal: AbortSignal) => Promise<Facts>,
+) => Promise<Facts | NoResponse>;
 
-const ofKeys = new Set(['talos/foreign-certificate', 'talos/keys-expired', 'talos/certificate-out-of-date']);
+const certificateFaultCodes = new Set([
+  'talos/foreign-certificate',
+  'talos/keys-expired',
+  'talos/certificate-out-of-date',
+]);
 
-function silenceOf(thrown: unknown, { aborted }: AbortSignal): Silence {
+function noResponseFrom(thrown: unknown, { aborted }: AbortSignal): NoResponse {
   const fault = faultFrom(thrown);
-  if (aborted) return { silence: `timed out after ${patience / 1000}s` };
+  if (aborted) return { silence: `timed out after ${statusTimeout / 1000}s` };
   if (fault.kind === 'bug') throw fault;
   return fault.code === 'talos/unreachable'
     ? { silence: 'no response' }
-    : { silence: fault.message, isExplained: true, ...(ofKeys.has(fault.code) && { isOfKeys: true }) };
+    : {
+        silence: fault.message,
+        isExplained: true,
+        ...(certificateFaultCodes.has(fault.code) && { isCertificateError: true }),
+      };
 }
 
 async function readOne(
   entry: MachineSpec,
-  { cluster: { talos }, removed = [] }: Asked,
-  hear: Hear,
+  { cluster: { talos }, removed = [] }: FactSources,
+  query: QueryWithDeadline,
 ): Promise<MachineFacts> {
   const { name, role, address } = entry;
   const [stage, etcd, cards] = await Promise.all([
-    hear((signal) => talos(entry, (client) => readStageOf(entry, client, signal))),
-    role === 'controlplane' ? readEtcd(entry, talos, hear) : undefined,
+    query((signal) => talos(entry, (client) => readStageOf(entry, client, signal))),
+    role === 'controlplane' ? readEtcd(entry, talos, query) : undefined,
     removed.some((one) => one.name === name)
-      ? hear((signal) => talos(entry, async (client) => ({ macs: await readMacs(client, { signal }) })))
+      ? query((signal) => talos(entry, async (client) => ({ macs: await readMacs(client, { signal }) })))
       : undefined,
   ]);
-  return { name, role, address, talos: stage, ...told(cards), ...(etcd === undefined ? {} : { etcd }) };
+  return { name, role, address, talos: stage, ...responseOf(cards), ...(etcd === undefined ? {} : { etcd }) };
 }
 
 /**
@@ -114,13 +124,17 @@ async function readStageOf({ address }: MachineSpec, client: TalosClient, signal
  * Reads one member's status. The member list is skipped without a leader, where the request hangs for 14 s. If the list
  * is late, the member's own status is still used.
  */
-async function readEtcd(entry: MachineSpec, talos: ClusterAccess['talos'], hear: Hear): Promise<EtcdVoice | Silence> {
-  const status = await hear((signal) => talos(entry, (client) => client.etcdStatus({ signal })));
-  if (isSilent(status)) return status;
+async function readEtcd(
+  entry: MachineSpec,
+  talos: ClusterAccess['talos'],
+  query: QueryWithDeadline,
+): Promise<EtcdMemberView | NoResponse> {
+  const status = await query((signal) => talos(entry, (client) => client.etcdStatus({ signal })));
+  if (isNoResponse(status)) return status;
   const { memberId: id, leader, errors } = status;
   if (leader === undefined) return { id, hasLeader: false, errors };
-  const members = await hear((signal) => talos(entry, (client) => client.etcdMembers({ signal, local: true })));
-  return { id, hasLeader: true, errors, ...(isSilent(members) ? {} : { members }) };
+  const members = await query((signal) => talos(entry, (client) => client.etcdMembers({ signal, local: true })));
+  return { id, hasLeader: true, errors, ...(isNoResponse(members) ? {} : { members }) };
 }
 
 async function readKubernetes(client: KubeClient, spec: RackSpec, signal: AbortSignal): Promise<KubernetesFacts> {

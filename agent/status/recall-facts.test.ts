@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Journal } from '../../core/journal/journal.ts';
 import { CliWorld } from '../../test/fakes/cli-world.ts';
-import { recallFacts } from './recall-facts.ts';
+import { readJournalFacts } from './recall-facts.ts';
 
 const spec = { machines: [] };
 
@@ -12,7 +12,7 @@ it('suggests the command that resumes an unfinished step, without its approval f
   await journal.append({ type: 'run.started', rack: 'lab', command });
   for (const step of ['drain/cp-1', 'reset/cp-1']) await journal.append({ type: 'step.started', step });
   await journal.append({ type: 'step.confirmed', step: 'drain/cp-1' });
-  expect(await recallFacts('/journal', spec, world)).toMatchObject({
+  expect(await readJournalFacts('/journal', spec, world)).toMatchObject({
     unfinished: [{ id: 'reset/cp-1', command: 'rackwright reset cp-1 lab.yaml --wait 9' }],
   });
 });
@@ -20,7 +20,7 @@ it('suggests the command that resumes an unfinished step, without its approval f
 it('reports a corrupt journal instead of throwing', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/journal', '{}\n', 0o600);
-  expect(await recallFacts('/journal', spec, world)).toEqual({
+  expect(await readJournalFacts('/journal', spec, world)).toEqual({
     silence: expect.stringContaining('broken at line 1') as string,
   });
 });

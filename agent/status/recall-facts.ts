@@ -3,16 +3,16 @@ import { faultFrom } from '../../core/fault.ts';
 import { Journal } from '../../core/journal/journal.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { readOrders, standingOrders } from '../../rack/control/orders.ts';
+import { controlStateOf, readControlRequests } from '../../rack/control/orders.ts';
 import { type RackMemory, rackMemory } from '../../rack/memory/rack-memory.ts';
-import type { MemoryFacts, Silence, UnfinishedStep } from './cluster-facts.ts';
+import type { JournalFacts, NoResponse, UnfinishedStep } from './cluster-facts.ts';
 
 /** Reads the cluster's recorded state from the journal. Read-only, and safe while another process writes to it. */
-export async function recallFacts(
+export async function readJournalFacts(
   path: string,
   { machines }: Pick<RackSpec, 'machines'>,
   ports: { readonly files: Files; readonly clock: Clock },
-): Promise<MemoryFacts | Silence> {
+): Promise<JournalFacts | NoResponse> {
   try {
     const journal = await Journal.open(path, { ...ports, readOnly: true });
     const memory = rackMemory(journal);
@@ -24,7 +24,7 @@ export async function recallFacts(
       isRestoring: memory.restore.stage() !== undefined,
       frozen: memory.frozenMachines(),
       removed: memory.removedMachines(),
-      ...standingOrders(await readOrders(dirname(path), ports.files)),
+      ...controlStateOf(await readControlRequests(dirname(path), ports.files)),
       unfinished: unfinishedSteps(journal, memory),
     };
   } catch (thrown) {
@@ -35,15 +35,15 @@ export async function recallFacts(
 }
 
 function unfinishedSteps(journal: Journal, memory: RackMemory): readonly UnfinishedStep[] {
-  const begun = new Map<string, UnfinishedStep>();
+  const started = new Map<string, UnfinishedStep>();
   let command: string | undefined;
   for (const { record } of journal.entries) {
-    if (record.type === 'run.started') command = withoutAllowance(record.command);
+    if (record.type === 'run.started') command = withoutApprovalFlags(record.command);
     if (record.type === 'step.started') {
-      begun.set(record.step, { id: record.step, ...(command === undefined ? {} : { command }) });
+      started.set(record.step, { id: record.step, ...(command === undefined ? {} : { command }) });
     }
   }
-  return [...begun.values()].filter(({ id }) => {
+  return [...started.values()].filter(({ id }) => {
     // A reset clears the install record before it sends the request. If the record exists, the request was never sent
     // or the machine has been reinstalled.
     const [kind, name = ''] = id.split('/');
@@ -52,5 +52,5 @@ function unfinishedSteps(journal: Journal, memory: RackMemory): readonly Unfinis
 }
 
 /** Strips approval flags, so that pasting the command does not repeat a one-time approval. */
-const withoutAllowance = (command: string) =>
+const withoutApprovalFlags = (command: string) =>
   command.replaceAll(/ (--(retry|confirm|override)[ =]('[^']*'|\S+)|--yes|-y)(?= |$)/g, '');

@@ -1,15 +1,15 @@
-import { isSilent, told } from './cluster-facts.ts';
-import type { TroubleKind } from './trouble-kind.ts';
+import { isNoResponse, responseOf } from './cluster-facts.ts';
+import type { StatusRule } from './trouble-kind.ts';
 
 /** Status rules for storage, condensed to one line. `storage status` has the details. */
-export const storageTroubles: readonly TroubleKind[] = [
+export const storageRules: readonly StatusRule[] = [
   {
     kind: 'storage-silent',
     part: 'storage',
     severity: 'warning',
     find({ storage }, { kubectl }) {
-      if (storage === undefined || (!isSilent(storage) && storage.length > 0)) return [];
-      const why = isSilent(storage) ? storage.silence : 'it lists no nodes';
+      if (storage === undefined || (!isNoResponse(storage) && storage.length > 0)) return [];
+      const why = isNoResponse(storage) ? storage.silence : 'it lists no nodes';
       return [{ says: `Cannot read volume status from LINSTOR: ${why}.`, next: kubectl('get linstorclusters') }];
     },
   },
@@ -19,7 +19,7 @@ export const storageTroubles: readonly TroubleKind[] = [
     severity: 'warning',
     find({ storage }, { rackwright }) {
       const [first, ...more] = new Set(
-        (told(storage) ?? []).flatMap(({ kind, name, troubles }) =>
+        (responseOf(storage) ?? []).flatMap(({ kind, name, troubles }) =>
           troubles.map((trouble) => `LINSTOR ${kind} ${name}: ${trouble}`),
         ),
       );

@@ -1,13 +1,13 @@
 import { plural } from '../../core/values/plural.ts';
-import { isSilent, told } from './cluster-facts.ts';
-import type { TroubleKind } from './trouble-kind.ts';
+import { isNoResponse, responseOf } from './cluster-facts.ts';
+import type { StatusRule } from './trouble-kind.ts';
 
 /** Builds the rule for certificates that expire within a range of days. */
-const certificateEnding = (
+const certificateExpiryRule = (
   kind: string,
-  severity: TroubleKind['severity'],
+  severity: StatusRule['severity'],
   { from, to }: { readonly from: number; readonly to: number },
-): TroubleKind => ({
+): StatusRule => ({
   kind,
   part: 'certificates',
   severity,
@@ -21,13 +21,13 @@ const certificateEnding = (
 });
 
 /** Status rules for local state: expiring certificates and unfinished work. */
-export const upkeepTroubles: readonly TroubleKind[] = [
+export const localStateRules: readonly StatusRule[] = [
   {
     kind: 'install-unfinished',
     part: 'journal',
     severity: 'critical',
     find: ({ memory }, { rackwright }) =>
-      told(memory)?.isInstalling === true
+      responseOf(memory)?.isInstalling === true
         ? [{ says: 'There is no cluster yet: the install has not bootstrapped etcd.', next: rackwright('up') }]
         : [],
   },
@@ -36,7 +36,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     part: 'journal',
     severity: 'critical',
     find: ({ memory }, { rackwright }) =>
-      told(memory)?.isRestoring === true
+      responseOf(memory)?.isRestoring === true
         ? [
             {
               says: 'An etcd restore is unfinished: Flux and LINSTOR may still be paused.',
@@ -57,9 +57,9 @@ export const upkeepTroubles: readonly TroubleKind[] = [
           next: rackwright('certs'),
         })),
   },
-  certificateEnding('certificate-ends-now', 'critical', { from: 0, to: 7 }),
-  certificateEnding('certificate-ends-soon', 'warning', { from: 8, to: 30 }),
-  certificateEnding('certificate-ends', 'notice', { from: 31, to: 60 }),
+  certificateExpiryRule('certificate-ends-now', 'critical', { from: 0, to: 7 }),
+  certificateExpiryRule('certificate-ends-soon', 'warning', { from: 8, to: 30 }),
+  certificateExpiryRule('certificate-ends', 'notice', { from: 31, to: 60 }),
   {
     kind: 'rotation-unfinished',
     part: 'certificates',
@@ -86,7 +86,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     part: 'journal',
     severity: 'warning',
     find: ({ memory }, { rackwright }) =>
-      isSilent(memory) ? [{ says: `${memory.silence}.`, next: rackwright('journal verify') }] : [],
+      isNoResponse(memory) ? [{ says: `${memory.silence}.`, next: rackwright('journal verify') }] : [],
   },
   {
     kind: 'step-unfinished',
@@ -95,7 +95,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     find({ memory, workingPid }, { rackwright }) {
       // The running process will finish these steps.
       if (workingPid !== undefined) return [];
-      return (told(memory)?.unfinished ?? []).map(({ id, command }) => ({
+      return (responseOf(memory)?.unfinished ?? []).map(({ id, command }) => ({
         says: `Step ${id} started, but its outcome is unknown.`,
         next: command ?? rackwright('journal show', `--step ${id}`),
       }));
@@ -106,7 +106,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     part: 'journal',
     severity: 'notice',
     find({ memory }, { rackwright }) {
-      const reason = told(memory)?.paused;
+      const reason = responseOf(memory)?.paused;
       return reason === undefined ? [] : [{ says: `Operations are paused: ${reason}.`, next: rackwright('resume') }];
     },
   },
@@ -115,7 +115,7 @@ export const upkeepTroubles: readonly TroubleKind[] = [
     part: 'machines',
     severity: 'notice',
     find: ({ memory }, { rackwright }) =>
-      [...(told(memory)?.locked ?? [])].map(([name, reason]) => ({
+      [...(responseOf(memory)?.locked ?? [])].map(([name, reason]) => ({
         says: `${name} is locked against operations: ${reason}.`,
         next: rackwright(`unlock ${name}`),
       })),

@@ -1,5 +1,5 @@
 import type { StorageReading } from '../../cluster/index.ts';
-import type { Look } from '../disruption/volumes/judge-going-down.ts';
+import type { StorageSample } from '../disruption/volumes/judge-going-down.ts';
 import type { StorageLine } from './storage-report.ts';
 
 type Named = Pick<StorageLine, 'kind' | 'name' | 'node'>;
@@ -7,19 +7,23 @@ type Named = Pick<StorageLine, 'kind' | 'name' | 'node'>;
 /** Bytes until a pool is full or a syncing replica is complete; `undefined` for any other line. */
 function bytesToFill({ kind, name, node }: Named, { pools, replicas }: StorageReading): number | undefined {
   if (kind === 'pool') return pools.find((one) => one.name === name && one.node === node)?.freeBytes;
-  const copy = kind === 'volume' ? replicas.find((one) => one.resource === name && one.node === node) : undefined;
+  const replica = kind === 'volume' ? replicas.find((one) => one.resource === name && one.node === node) : undefined;
   // The percentage comes from the disk state, because LINSTOR's `done_percentage` was observed to lag.
-  const [, percent] = /^SyncTarget\(([\d.]+)%\)$/.exec(copy?.volumes[0]?.diskState ?? '') ?? [];
-  return percent === undefined || copy?.sizeBytes === undefined
+  const [, percent] = /^SyncTarget\(([\d.]+)%\)$/.exec(replica?.volumes[0]?.diskState ?? '') ?? [];
+  return percent === undefined || replica?.sizeBytes === undefined
     ? undefined
-    : copy.sizeBytes * (1 - Number(percent) / 100);
+    : replica.sizeBytes * (1 - Number(percent) / 100);
 }
 
 /** Computes the fill rate between two samples and the time remaining at that rate. */
-export function fillingPace(line: Named, first: Look, last: Look): Pick<StorageLine, 'bytesPerSecond' | 'secondsLeft'> {
+export function fillRate(
+  line: Named,
+  first: StorageSample,
+  last: StorageSample,
+): Pick<StorageLine, 'bytesPerSecond' | 'secondsLeft'> {
   const [before, now] = [bytesToFill(line, first.reading), bytesToFill(line, last.reading)];
   if (before === undefined || now === undefined) return {};
   if (now >= before) return { bytesPerSecond: 0 };
-  const pace = ((before - now) * 1000) / (last.at - first.at);
-  return { bytesPerSecond: Math.ceil(pace), secondsLeft: Math.ceil(now / pace) };
+  const rate = ((before - now) * 1000) / (last.at - first.at);
+  return { bytesPerSecond: Math.ceil(rate), secondsLeft: Math.ceil(now / rate) };
 }

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Replica, StorageReading } from '../../cluster/index.ts';
 import { seconds } from '../../core/values/millis.ts';
-import { DrbdCopies } from '../../test/fakes/drbd-copies.ts';
-import { judgeGoingDown, type Look } from '../disruption/volumes/judge-going-down.ts';
+import { DrbdReplicas } from '../../test/fakes/drbd-copies.ts';
+import { evaluateNodeDowntime, type StorageSample } from '../disruption/volumes/judge-going-down.ts';
 
 /** The events between two samples, which are five seconds apart. */
 const moment = fc.array(
@@ -24,7 +24,7 @@ const lags = fc.tuple(fc.nat(4), fc.nat(4), fc.nat(4));
  * the last report.
  */
 function* live(names: readonly string[], moments: readonly Moment[], behind: readonly number[]) {
-  const copies = new DrbdCopies(names);
+  const copies = new DrbdReplicas(names);
   const said = new Map<string, Replica[]>(names.map((name) => [name, [copies.replicaOn(name)]]));
   const offline = new Set<string>();
   const shown = (name: string, at: number) => said.get(name)?.slice(-1 - (behind[at] ?? 0))[0] ?? [];
@@ -48,15 +48,15 @@ it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
     const seen = { free: 0, endangered: 0 };
     const moments = fc.array(fc.oneof(fc.constant<Moment>([]), moment), { maxLength: 30, size: 'max' });
     const property = fc.property(moments, lags, (all, behind) => {
-      const looks: (Look & { readonly written: readonly number[] })[] = [];
+      const looks: (StorageSample & { readonly written: readonly number[] })[] = [];
       for (const { copies, reading } of live(names, all, behind)) {
         looks.push({ at: seconds(looks.length * 5), reading, written: [...copies.written] });
         for (const gone of names) {
           const isKept = (write: number) => names.some((name) => name !== gone && copies.has(name, write));
           if (!copies.written.every(isKept)) seen.endangered += 1;
           // The gate may start at any sample and runs until it has a verdict.
-          const since = looks.findLastIndex((_, at) => judgeGoingDown(looks.slice(at), gone).kind !== 'look-on');
-          if (since < 0 || judgeGoingDown(looks.slice(since), gone).kind !== 'free') continue;
+          const since = looks.findLastIndex((_, at) => evaluateNodeDowntime(looks.slice(at), gone).kind !== 'look-on');
+          if (since < 0 || evaluateNodeDowntime(looks.slice(since), gone).kind !== 'free') continue;
           seen.free += 1;
           if (!looks[since]?.written.every(isKept)) return false;
         }

@@ -3,7 +3,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { fillingPace } from './filling-pace.ts';
+import { fillRate } from './filling-pace.ts';
 import { type StorageLine, storageReport } from './storage-report.ts';
 
 export const noLinstor = defineFault<{ rack: string }>('agent/no-linstor', {
@@ -15,7 +15,7 @@ export const noLinstor = defineFault<{ rack: string }>('agent/no-linstor', {
 });
 
 /** Options for a second sample. It is taken after `over`; without `over`, only while a replica is syncing. */
-export interface SecondLook {
+export interface SecondSample {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
   readonly over?: Millis | undefined;
 }
@@ -27,23 +27,27 @@ export interface SecondLook {
 export async function readStorageReport(
   rack: string,
   kube: UseKube,
-  second?: SecondLook,
+  second?: SecondSample,
 ): Promise<readonly StorageLine[]> {
-  const reading = await readKnownStorage(rack, kube);
+  const reading = await requireStorageReading(rack, kube);
   const lines = storageReport(reading);
   const span = second?.over ?? (lines.some(({ state }) => state.startsWith('SyncTarget')) ? seconds(10) : undefined);
   if (second === undefined || span === undefined) return lines;
   const first = { reading, at: second.clock.monotonic() };
   await second.clock.sleep(span);
-  const last = { reading: await readKnownStorage(rack, kube), at: second.clock.monotonic() };
-  return storageReport(last.reading).map((line) => ({ ...line, ...fillingPace(line, first, last) }));
+  const last = { reading: await requireStorageReading(rack, kube), at: second.clock.monotonic() };
+  return storageReport(last.reading).map((line) => ({ ...line, ...fillRate(line, first, last) }));
 }
 
 /**
  * Reads LINSTOR once. Throws `agent/no-linstor` if it has no nodes, because an empty result must not pass for a healthy
  * one.
  */
-export async function readKnownStorage(rack: string, kube: UseKube, signal?: AbortSignal): Promise<StorageReading> {
+export async function requireStorageReading(
+  rack: string,
+  kube: UseKube,
+  signal?: AbortSignal,
+): Promise<StorageReading> {
   const reading = await kube((client) => readStorage(client, signal));
   if (reading === undefined || reading.nodes.length === 0) throw noLinstor({ rack });
   return reading;

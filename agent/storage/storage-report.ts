@@ -1,6 +1,6 @@
 import type { Replica, StoragePool, StorageReading } from '../../cluster/index.ts';
-import { nodeTroubles, resourceFindings } from '../disruption/volumes/resource-troubles.ts';
-import { type LineGroup, worstFirst } from './worst-first.ts';
+import { linstorNodeProblems, resourceFindings } from '../disruption/volumes/resource-troubles.ts';
+import { type LineGroup, sortLinesBySeverity } from './worst-first.ts';
 
 /** A node, a pool on one node, or one replica of a volume. */
 export interface StorageLine {
@@ -23,23 +23,25 @@ export interface StorageLine {
 }
 
 /** Below this free fraction a pool is reported. Writes to a full thin pool hang, so the warning must come early. */
-const scarce = 0.1;
+const lowSpaceFraction = 0.1;
 
 /** Builds the report lines for one reading, most severe first. */
 export function storageReport(reading: StorageReading): readonly StorageLine[] {
   const { nodes, pools, replicas } = reading;
-  return worstFirst<StorageLine>([
+  return sortLinesBySeverity<StorageLine>([
     ...[...Map.groupBy(replicas, ({ resource }) => resource).values()].map((all) => volumeLines(all, reading)),
     ...pools.map((pool) => ({ lines: [poolLine(pool)] })),
     ...nodes.map(({ name, connection }) => ({
-      lines: [{ kind: 'node' as const, name, node: name, state: connection, troubles: nodeTroubles(name, nodes) }],
+      lines: [
+        { kind: 'node' as const, name, node: name, state: connection, troubles: linstorNodeProblems(name, nodes) },
+      ],
     })),
   ]);
 }
 
 function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): LineGroup<StorageLine> {
-  const copies = replicas.filter(({ isDiskless }) => !isDiskless).length;
-  const isAlone = copies < 2 && replicas.some(({ hasDrbd }) => hasDrbd);
+  const diskfulCount = replicas.filter(({ isDiskless }) => !isDiskless).length;
+  const isAlone = diskfulCount < 2 && replicas.some(({ hasDrbd }) => hasDrbd);
   const findings = resourceFindings(replicas, nodes);
   const troubles = [
     ...findings.map(({ message }) => message),
@@ -49,8 +51,8 @@ function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): L
     const peers = replicas.filter((peer) => peer !== replica);
     return {
       ...{ kind: 'volume', name: replica.resource, node: replica.node, state: stateOf(replica) },
-      sees: Object.fromEntries(peers.map((peer) => [peer.node, wordOf(replica, peer)])),
-      seenAs: Object.fromEntries(peers.map((peer) => [peer.node, wordOf(peer, replica)])),
+      sees: Object.fromEntries(peers.map((peer) => [peer.node, linkStateOf(replica, peer)])),
+      seenAs: Object.fromEntries(peers.map((peer) => [peer.node, linkStateOf(peer, replica)])),
       troubles,
     };
   });
@@ -66,7 +68,7 @@ function stateOf({ hasDrbd, isDiskless, volumes }: Replica): string {
 /**
  * The state of the link to a peer as one end reports it: the replication state if Connected, else the connection state.
  */
-function wordOf({ connections, volumes }: Replica, { node }: Replica): string {
+function linkStateOf({ connections, volumes }: Replica, { node }: Replica): string {
   const connection = connections[node] ?? 'unknown';
   if (connection !== 'Connected') return connection;
   return [...new Set(volumes.map(({ replication }) => replication[node] ?? 'unknown'))].join(', ');
@@ -77,12 +79,12 @@ function poolLine(pool: StoragePool): StorageLine {
   return {
     ...{ kind: 'pool', name, node, state: kind },
     ...(freeBytes !== undefined && totalBytes > 0 && { freeBytes, totalBytes }),
-    troubles: poolTroubles(pool),
+    troubles: poolProblems(pool),
   };
 }
 
 /** Lists the problems of a pool; empty when it is healthy. */
-export function poolTroubles({
+export function poolProblems({
   node,
   freeBytes,
   totalBytes = 0,
@@ -92,7 +94,7 @@ export function poolTroubles({
   if (freeBytes === undefined || totalBytes === 0) return [...problems, `${node} has not reported the free capacity`];
   return [
     ...problems,
-    ...(freeBytes < totalBytes * scarce ? ['less than 10% of capacity is free'] : []),
-    ...(metadataPercent > 100 * (1 - scarce) ? ['less than 10% of metadata space is free'] : []),
+    ...(freeBytes < totalBytes * lowSpaceFraction ? ['less than 10% of capacity is free'] : []),
+    ...(metadataPercent > 100 * (1 - lowSpaceFraction) ? ['less than 10% of metadata space is free'] : []),
   ];
 }

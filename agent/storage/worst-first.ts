@@ -30,7 +30,7 @@ const rankOf = (group: LineGroup) =>
     : severities.length;
 
 /** Sorts groups with problems by severity. Healthy groups follow in their original order. */
-export const worstFirst = <One extends Line>(groups: readonly LineGroup<One>[]): readonly One[] =>
+export const sortLinesBySeverity = <One extends Line>(groups: readonly LineGroup<One>[]): readonly One[] =>
   groups
     .map((group) => ({ lines: group.lines, rank: rankOf(group) }))
     .toSorted((one, other) => one.rank - other.rank)

@@ -1,31 +1,36 @@
 import { Journal } from '../../core/journal/journal.ts';
 import { emptyRack, observe } from '../../core/machines/rack.ts';
-import { askGates } from '../../core/plan/gate.ts';
-import { type Answered, type GateResult, gather, notAsked } from '../../core/plan/survey-gates.ts';
+import { evaluateGates } from '../../core/plan/gate.ts';
+import {
+  type EvaluatedGate,
+  type GateResult,
+  groupGateResults,
+  unreachableGateResult,
+} from '../../core/plan/survey-gates.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
-import { clusterClaim } from '../../rack/access/cluster-lock.ts';
-import { Glance } from '../../rack/access/read-cache.ts';
+import { clusterLock } from '../../rack/access/cluster-lock.ts';
+import { ReadCache } from '../../rack/access/read-cache.ts';
 import { type FindMachine, machineFinder } from '../../rack/machines/choosing/find-machine.ts';
-import { inventoryIn } from '../../rack/machines/observing/inventory-path.ts';
+import { inventoryPath } from '../../rack/machines/observing/inventory-path.ts';
 import { openInventory } from '../../rack/machines/observing/open-inventory.ts';
 import { readTalos } from '../../rack/machines/observing/read-talos.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
-import { noAllowances } from '../disruption/gates/allowances.ts';
-import { apiSurvivesGates } from '../disruption/gates/api-survives-gate.ts';
-import { type GoingDown, type GoingDownDeps, goingDownGates } from '../disruption/gates/going-down-gates.ts';
-import { emptyingGates } from '../disruption/gates/workloads/emptying-gates.ts';
+import { strictDisruptionPolicy } from '../disruption/gates/allowances.ts';
+import { apiAvailabilityGates } from '../disruption/gates/api-survives-gate.ts';
+import { type ShutdownGateDeps, type ShutdownState, shutdownGates } from '../disruption/gates/going-down-gates.ts';
+import { drainGates } from '../disruption/gates/workloads/emptying-gates.ts';
 import { failedUpgradeGate } from './talos/steps/failed-upgrade-gate.ts';
-import { machineWellGate } from './talos/steps/machine-well-gate.ts';
+import { machineHealthyGate } from './talos/steps/machine-well-gate.ts';
 
 /** Must exceed the 25 s for which the DRBD gate polls. */
-const patience: Millis = minutes(1);
+const checkTimeout: Millis = minutes(1);
 
 interface UpgradeCheck {
   readonly spec: RackSpec;
@@ -47,55 +52,63 @@ export async function checkUpgrade(
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
   const memory = rackMemory(journal);
   const machines = spec.machines.filter(({ name }) => !memory.hasCluster() || memory.installOf(name).isBegun);
-  const { facts } = await openInventory(inventoryIn(stateDirectory), ports.files);
+  const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
   const look = readTalos(secrets);
   const find = machineFinder({ spec, rack: () => rack, look });
-  const glance = new Glance(ports.clock);
-  const cluster = glance.cluster(clusterAccess({ spec, secrets, accessFiles, files: glance.files(ports.files) }));
+  const cache = new ReadCache(ports.clock);
+  const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files) }));
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
-  const [late, over] = [new AbortController(), new AbortController()];
-  void ports.clock.sleep(patience, over.signal).then(() => late.abort());
+  const [timeout, finished] = [new AbortController(), new AbortController()];
+  void ports.clock.sleep(checkTimeout, finished.signal).then(() => timeout.abort());
   const deps: CheckDeps = {
     spec,
     cluster,
     find,
     clock: ports.clock,
     askEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
-    claim: clusterClaim({ kube: cluster.kube, clock: ports.clock, own: 'a check' }),
+    claim: clusterLock({ kube: cluster.kube, clock: ports.clock, own: 'a check' }),
   };
   try {
-    const answers = await glance.during(() => Promise.all(machines.map((entry) => askOne(entry, deps, late.signal))));
-    return gather(answers.flat());
+    const answers = await cache.during(() =>
+      Promise.all(machines.map((entry) => evaluateGatesFor(entry, deps, timeout.signal))),
+    );
+    return groupGateResults(answers.flat());
   } finally {
-    over.abort();
+    finished.abort();
     look.close();
   }
 }
 
-interface CheckDeps extends GoingDownDeps {
+interface CheckDeps extends ShutdownGateDeps {
   readonly spec: RackSpec;
   readonly cluster: ClusterAccess;
   readonly find: FindMachine;
 }
 
-async function askOne(entry: MachineSpec, deps: CheckDeps, signal: AbortSignal): Promise<readonly Answered[]> {
+async function evaluateGatesFor(
+  entry: MachineSpec,
+  deps: CheckDeps,
+  signal: AbortSignal,
+): Promise<readonly EvaluatedGate[]> {
   const { name: machine } = entry;
   const { kube, talos } = deps.cluster;
-  let found: GoingDown;
+  let found: ShutdownState;
   try {
     const observation = await deps.find(entry, signal);
     const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
     found = { observation, entries, isWritten: false };
   } catch (thrown) {
-    return [notAsked(machine, thrown)];
+    return [unreachableGateResult(machine, thrown)];
   }
   const gates = [
-    ...goingDownGates(entry, deps, noAllowances),
-    ...apiSurvivesGates(entry, deps),
-    machineWellGate(entry, deps),
-    ...emptyingGates([machine], kube),
+    ...shutdownGates(entry, deps, strictDisruptionPolicy),
+    ...apiAvailabilityGates(entry, deps),
+    machineHealthyGate(entry, deps),
+    ...drainGates([machine], kube),
     failedUpgradeGate(machine, kube, { retry: [] }),
   ];
-  return Promise.all(gates.map(async (gate) => ({ gate, machine, answer: await askGates([gate], found, signal) })));
+  return Promise.all(
+    gates.map(async (gate) => ({ gate, machine, answer: await evaluateGates([gate], found, signal) })),
+  );
 }

@@ -1,11 +1,11 @@
 import { minutes } from '../../core/values/millis.ts';
-import { noAllowances } from '../disruption/gates/allowances.ts';
+import { strictDisruptionPolicy } from '../disruption/gates/allowances.ts';
 import type { UpgradePace } from './rollout/upgrade-pace.ts';
-import type { KubernetesPolicy, SettingsPolicy, UpgradePolicy } from './upgrade-policy.ts';
+import type { ConfigPolicy, KubernetesPolicy, UpgradePolicy } from './upgrade-policy.ts';
 
 /** The policy of `rackwright upgrade` without flags, except for the given pace. */
-export const defaultPolicy = (pace: Partial<UpgradePace> = {}): UpgradePolicy & SettingsPolicy & KubernetesPolicy => ({
-  ...noAllowances,
+export const defaultPolicy = (pace: Partial<UpgradePace> = {}): UpgradePolicy & ConfigPolicy & KubernetesPolicy => ({
+  ...strictDisruptionPolicy,
   retry: [],
   overwriteBecause: undefined,
   deprecatedBecause: undefined,

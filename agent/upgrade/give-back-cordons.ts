@@ -3,15 +3,15 @@ import { lastStarted } from '../../rack/memory/last-started.ts';
 import { rollbackStepId, settingsStepId, upgradeStepId } from '../../rack/memory/machine-past.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RackJob } from '../../rack/run/run-on-rack.ts';
-import { cordonedNodes, cordonStepId, failureOf, uncordon } from '../disruption/cordon.ts';
+import { cordonedNodes, cordonStepId, uncordon, upgradeFailureOf } from '../disruption/cordon.ts';
 import { drainStepId } from '../disruption/drain/drain-node.ts';
 
-const patience: Millis = seconds(20);
+const uncordonTimeout: Millis = seconds(20);
 
 /**
  * Wraps a job so that nodes that were only cordoned or drained, and otherwise unchanged, are uncordoned when it ends.
  */
-export const giveBackCordons = (job: RackJob): RackJob => ({
+export const uncordonOnExit = (job: RackJob): RackJob => ({
   ...job,
   work: async (rack) => {
     try {
@@ -26,22 +26,22 @@ export const giveBackCordons = (job: RackJob): RackJob => ({
  * Whether a machine was only cordoned or drained. Once it was asked to go down, it is uncordoned only after it has been
  * seen healthy.
  */
-function isOnlyEmptied({ journal }: Pick<OpenRack, 'journal'>, name: string): boolean {
-  const emptying = [cordonStepId(name), drainStepId(name)];
-  const goingDown = [upgradeStepId(name), settingsStepId(name), rollbackStepId(name)];
-  if (goingDown.some((step) => journal.pastOf(step).uncertain)) return false;
-  return emptying.includes(lastStarted(journal, [...emptying, ...goingDown]) ?? '');
+function isOnlyDrained({ journal }: Pick<OpenRack, 'journal'>, name: string): boolean {
+  const drainSteps = [cordonStepId(name), drainStepId(name)];
+  const shutdownSteps = [upgradeStepId(name), settingsStepId(name), rollbackStepId(name)];
+  if (shutdownSteps.some((step) => journal.pastOf(step).uncertain)) return false;
+  return drainSteps.includes(lastStarted(journal, [...drainSteps, ...shutdownSteps]) ?? '');
 }
 
 async function uncordonUntouched(rack: OpenRack): Promise<void> {
-  const signal = AbortSignal.timeout(patience);
+  const signal = AbortSignal.timeout(uncordonTimeout);
   await rack.cluster
     .kube(async (client) => {
       // Leave the cordons alone while another operation holds the cluster lock.
       if ((await rack.claim.gate.check(undefined, signal)).kind !== 'pass') return;
       for (const node of await cordonedNodes(client, signal)) {
         const { name } = node.metadata;
-        if (failureOf(node) === undefined && isOnlyEmptied(rack, name)) await uncordon(client, name, signal);
+        if (upgradeFailureOf(node) === undefined && isOnlyDrained(rack, name)) await uncordon(client, name, signal);
       }
     })
     // The next run removes any remaining cordons.

@@ -17,10 +17,10 @@ const notAsPlanned = defineFault<{ path: string; changes: readonly string[] }>('
 /** Digest of the parsed rack file with its patches. Comments do not affect it. */
 const digestOfSpec = (spec: RackSpec): Promise<string> => sha256Hex(JSON.stringify(spec));
 
-type Judge = Pick<RackOptions, 'judgePlan'>;
+type PlanHook = Pick<RackOptions, 'judgePlan'>;
 
-/** Saves each plan of a run to a file, for `ensureKept`. */
-export function keepPlans(
+/** Saves each plan of a run to a file, for `enforceSavedPlan`. */
+export function savePlans(
   {
     path,
     rackFilePath,
@@ -28,7 +28,7 @@ export function keepPlans(
   }: { readonly path: string; readonly rackFilePath: string } & Pick<UpgradePlanFile, 'flags'>,
   { rackFile, emit }: Pick<RackOptions, 'rackFile' | 'emit'>,
   { files, clock }: { readonly files: Pick<Files, 'writeAtomically'>; readonly clock: Pick<Clock, 'now'> },
-): Judge {
+): PlanHook {
   const plans: PlanView[] = [];
   return {
     async judgePlan(plan) {
@@ -49,7 +49,11 @@ export function keepPlans(
 }
 
 /** Restricts a run to what the saved plan contains. Fault `agent/not-as-planned`. */
-export function ensureKept(path: string, file: UpgradePlanFile, { rackFile }: Pick<RackOptions, 'rackFile'>): Judge {
+export function enforceSavedPlan(
+  path: string,
+  file: UpgradePlanFile,
+  { rackFile }: Pick<RackOptions, 'rackFile'>,
+): PlanHook {
   const left = [...file.plans];
   return {
     async judgePlan(plan) {
@@ -73,9 +77,9 @@ export const changesSince = (planned: PlanView | undefined, now: PlanView): read
     if (before === undefined) return [`${name} is not in the plan`];
     if (identityOf(before) !== identityOf(machine))
       return [`${name} was ${identityOf(before)} and is ${identityOf(machine)}`];
-    const known = new Set((before.changes ?? []).map((change) => JSON.stringify(wordsOf(change))));
+    const known = new Set((before.changes ?? []).map((change) => JSON.stringify(changeKey(change))));
     return changes
-      .filter((change) => !known.has(JSON.stringify(wordsOf(change))))
+      .filter((change) => !known.has(JSON.stringify(changeKey(change))))
       .map(
         ({ path, before: runs = 'nothing', after = 'nothing' }) =>
           `${name}: ${path} is now ${runs} and would become ${after}`,
@@ -83,7 +87,7 @@ export const changesSince = (planned: PlanView | undefined, now: PlanView): read
   });
 
 type Change = NonNullable<PlannedMachine['changes']>[number];
-const wordsOf = ({ document, path, before, after }: Change) => [document, path, before ?? null, after ?? null];
+const changeKey = ({ document, path, before, after }: Change) => [document, path, before ?? null, after ?? null];
 
 const identityOf = ({ uuid = 'without a UUID', macs, address, role }: PlannedMachine): string =>
   `${role} ${uuid} ${macs.toSorted().join(' ')} at ${address}`;

@@ -3,17 +3,17 @@ import { ensureMachine } from '../../rack/machines/choosing/ensure-machine.ts';
 import type { RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
-import { bringAllSettings } from './config/bring-all-settings.ts';
-import { giveBackCordons } from './give-back-cordons.ts';
+import { rollOutConfig } from './config/bring-all-settings.ts';
+import { uncordonOnExit } from './give-back-cordons.ts';
 import { type KubernetesOptions, upgradeKubernetes } from './kubernetes/upgrade-kubernetes.ts';
-import { upgradeSystems } from './talos/upgrade-systems.ts';
+import { upgradeTalos } from './talos/upgrade-systems.ts';
 import type { UpgradeOptions } from './upgrade-options.ts';
 import { orderParts, type UpgradePart } from './upgrade-parts.ts';
 
 const jobs: Readonly<Record<UpgradePart, (options: UpgradeOptions & KubernetesOptions) => RackJob>> = {
-  os: upgradeSystems,
+  os: upgradeTalos,
   kubernetes: upgradeKubernetes,
-  config: bringAllSettings,
+  config: rollOutConfig,
 };
 
 type Options = UpgradeOptions & KubernetesOptions & { readonly parts: readonly UpgradePart[] };
@@ -23,11 +23,11 @@ export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> 
   runOnRack(given, ports, (options) => {
     // `--stage` applies only to Talos, the only part with an installer to pre-pull.
     const parts = options.isStaged ? options.parts.filter((part) => part === 'os') : options.parts;
-    return giveBackCordons(inTurn({ ...options, parts }));
+    return uncordonOnExit(runPartsInSequence({ ...options, parts }));
   });
 
 /** Runs the parts in sequence. Each has its own plan and confirmation prompt. */
-const inTurn = (options: Options): RackJob => ({
+const runPartsInSequence = (options: Options): RackJob => ({
   async steps(rack) {
     const { only, pace, rackFile, parts } = options;
     for (const name of [...only, ...(pace.canary === undefined ? [] : [pace.canary])])
@@ -42,12 +42,12 @@ const inTurn = (options: Options): RackJob => ({
       if (outcome.kind !== 'done' && outcome.kind !== 'shown') return outcome;
       outcomes.push(outcome);
     }
-    return sumOf(outcomes);
+    return combineOutcomes(outcomes);
   },
 });
 
 /** Combines the outcomes of the parts: what was done, or else the number of pending steps. */
-function sumOf(outcomes: readonly RunOutcome[]): RunOutcome {
+function combineOutcomes(outcomes: readonly RunOutcome[]): RunOutcome {
   const done = outcomes.filter((outcome) => outcome.kind === 'done');
   if (done.length > 0) return { kind: 'done', what: done.map(({ what }) => what).join('; ') };
   return { kind: 'shown', steps: outcomes.reduce((sum, one) => sum + (one.kind === 'shown' ? one.steps : 0), 0) };

@@ -1,5 +1,5 @@
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { kubeletsOutside } from './kubernetes/ensure-supported.ts';
+import { unsupportedKubelets } from './kubernetes/ensure-supported.ts';
 
 /**
  * The parts of an upgrade in their default order. The machine config is last because it may need the new Talos and
@@ -14,7 +14,7 @@ export type UpgradePart = (typeof upgradeParts)[number];
  */
 export async function orderParts(parts: readonly UpgradePart[], rack: OpenRack): Promise<readonly UpgradePart[]> {
   if (!parts.includes('os') || !parts.includes('kubernetes') || !rack.memory.hasCluster()) return parts;
-  const tooOld = await kubeletsOutside(rack.options.rackFile.spec.talos.version, rack)
+  const tooOld = await unsupportedKubelets(rack.options.rackFile.spec.talos.version, rack)
     // The part that needs Kubernetes queries it again and reports the error.
     .catch(() => []);
   return tooOld.length === 0 ? parts : ['kubernetes', ...parts.filter((part) => part !== 'kubernetes')];

@@ -1,15 +1,15 @@
-import type { Allowances } from '../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../disruption/gates/allowances.ts';
 import type { UpgradePace } from './rollout/upgrade-pace.ts';
 
 /** The operator's flags that the steps and gates of a Talos upgrade read. */
-export interface UpgradePolicy extends Allowances {
+export interface UpgradePolicy extends DisruptionPolicy {
   readonly pace: UpgradePace;
   /** `--retry`: ids of the steps that may run again, such as the upgrade of a machine that fell back. */
   readonly retry: readonly string[];
 }
 
 /** The operator's flags that the steps and gates of a machine config rollout read. */
-export interface SettingsPolicy extends Allowances {
+export interface ConfigPolicy extends DisruptionPolicy {
   readonly pace: UpgradePace;
   /** `--overwrite-edits`: the reason for overwriting values that were changed outside Rackwright. */
   readonly overwriteBecause: string | undefined;

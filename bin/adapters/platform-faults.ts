@@ -42,7 +42,7 @@ export const fileFailed = defineFault<{ path: string; verb: string; reason: stri
   remedy: ({ path }) => `Check free disk space and the permissions of ${path}, then run the command again.`,
 });
 
-export const pathWrong = defineFault<{ path: string; verb: string; reason: string; remedy: string }>(
+export const pathInvalid = defineFault<{ path: string; verb: string; reason: string; remedy: string }>(
   'platform/path-wrong',
   {
     kind: 'operator',
@@ -53,7 +53,7 @@ export const pathWrong = defineFault<{ path: string; verb: string; reason: strin
   },
 );
 
-export const noFile = defineFault<{ path: string }>('platform/no-file', {
+export const notRegularFile = defineFault<{ path: string }>('platform/no-file', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path }) => `${path} is a pipe or a device, not a regular file`,
@@ -61,13 +61,17 @@ export const noFile = defineFault<{ path: string }>('platform/no-file', {
   remedy: ({ path }) => `Check who created it (ls -l ${path}), then remove it or use another path.`,
 });
 
-export const folderOpen = defineFault<{ directory: string; why: string; remedy: string }>('platform/folder-open', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ directory, why }) => `Another user could modify the contents of ${directory}: ${why}`,
-  state: () => 'Nothing was started. Files in this directory determine what machines boot and which disks are written.',
-  remedy: ({ remedy }) => remedy,
-});
+export const directoryInsecure = defineFault<{ directory: string; why: string; remedy: string }>(
+  'platform/folder-open',
+  {
+    kind: 'operator',
+    exitCode: 3,
+    title: ({ directory, why }) => `Another user could modify the contents of ${directory}: ${why}`,
+    state: () =>
+      'Nothing was started. Files in this directory determine what machines boot and which disks are written.',
+    remedy: ({ remedy }) => remedy,
+  },
+);
 
 export const linkRefused = defineFault<{ path: string }>('platform/link-refused', {
   kind: 'operator',
@@ -77,7 +81,7 @@ export const linkRefused = defineFault<{ path: string }>('platform/link-refused'
   remedy: () => 'Use the real path instead of the link, or run the command without sudo.',
 });
 
-export const heldByAnother = defineFault<{ directory: string; pid: number }>('platform/held-by-another', {
+export const directoryLocked = defineFault<{ directory: string; pid: number }>('platform/held-by-another', {
   kind: 'operator',
   exitCode: 5,
   title: ({ directory, pid }) => `Process ${pid} holds the lock on ${directory}`,
@@ -86,14 +90,14 @@ export const heldByAnother = defineFault<{ directory: string; pid: number }>('pl
     `Wait for process ${pid} to exit, or stop it with Ctrl-C in its terminal, then run the command again.`,
 });
 
-export const httpUnanswered = defineFault<{ url: string; why: string }>('platform/http-unanswered', {
+export const httpRequestFailed = defineFault<{ url: string; why: string }>('platform/http-unanswered', {
   kind: 'environment',
   title: ({ url, why }) => `Request to ${url} failed: ${why}`,
   state: () => 'Nothing was downloaded.',
   remedy: () => 'Check that the server is running and that this host has a route to it.',
 });
 
-export const certificateUnknown = defineFault<{ url: string; shown: string; wanted: string | undefined }>(
+export const certificateUntrusted = defineFault<{ url: string; shown: string; wanted: string | undefined }>(
   'platform/certificate-unknown',
   {
     kind: 'operator',

@@ -3,7 +3,7 @@ export function errorCodeOf(thrown: unknown): string | undefined {
   return thrown instanceof Error && 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : undefined;
 }
 
-const sentences: Readonly<Record<string, string>> = {
+const descriptions: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   ENOENT: 'the path does not exist',
@@ -18,6 +18,6 @@ const sentences: Readonly<Record<string, string>> = {
 
 /** Describes a system error, with a short phrase for common codes. */
 export function reasonOf(thrown: unknown): string {
-  const known = sentences[errorCodeOf(thrown) ?? ''];
+  const known = descriptions[errorCodeOf(thrown) ?? ''];
   return known ?? (thrown instanceof Error ? thrown.message : String(thrown));
 }

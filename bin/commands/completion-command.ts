@@ -4,7 +4,7 @@ import { completeWords } from '../completion/complete-words.ts';
 import { completionScripts, type Shell, shells } from '../completion/completion-scripts.ts';
 import { machineNames } from '../completion/machine-names.ts';
 import type { AddCommand } from '../session/cli.ts';
-import { usualRackFile } from '../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../session/rack/rack-file-argument.ts';
 
 /** `rackwright completion`, and the hidden `complete` command that its scripts call on each Tab. */
 export const addCompletionCommand: AddCommand = (program, { world, end }) => {
@@ -21,7 +21,7 @@ export const addCompletionCommand: AddCommand = (program, { world, end }) => {
     .argument('[words...]')
     .action(async (words: readonly string[]) => {
       const machines = async () =>
-        machineNames((await world.files.readText(resolve(world.workingDirectory, usualRackFile))) ?? '');
+        machineNames((await world.files.readText(resolve(world.workingDirectory, defaultRackFile))) ?? '');
       for (const { value, says } of await completeWords(program, words, { machines }))
         world.out.write(says === undefined ? `${value}\n` : `${value}\t${says}\n`);
       end(0);

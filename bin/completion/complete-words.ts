@@ -21,7 +21,7 @@ export async function completeWords(
   known: KnownNames,
 ): Promise<readonly Candidate[]> {
   const current = words.at(-1) ?? '';
-  const { command, operands, waiting } = follow(program, words.slice(0, -1));
+  const { command, operands, waiting } = parseWords(program, words.slice(0, -1));
   const offered = async (): Promise<readonly Candidate[]> => {
     if (waiting !== undefined) return valuesOf(waiting, known);
     if (current.startsWith('-')) return optionsOf(command);
@@ -34,7 +34,7 @@ export async function completeWords(
 }
 
 /** Parses the words into the selected command, its operand count and the option that still needs a value. */
-function follow(program: Command, words: readonly string[]) {
+function parseWords(program: Command, words: readonly string[]) {
   let command = program;
   let operands = 0;
   let waiting: Option | undefined;

@@ -3,7 +3,7 @@ import tls from 'node:tls';
 import { parseArgs } from 'node:util';
 import { followTime } from '../../simulator/time/follow-time.ts';
 import { systemClock } from '../../simulator/time/system-clock.ts';
-import { tryLog } from '../adapters/files/try-file.ts';
+import { withLogFaults } from '../adapters/files/try-file.ts';
 import { limitHeapGrowth } from '../adapters/host/limit-heap-growth.ts';
 import { nodeWorld } from '../node-world.ts';
 import { runCli } from '../run-cli.ts';
@@ -61,7 +61,7 @@ const world: World = {
       }
       // Writing to /dev/full produces a real ENOSPC, reported for the journal's path.
       if (isJournal && records === Number(values['full-after']))
-        await tryLog(path, 'written', () => appendFile('/dev/full', text));
+        await withLogFaults(path, 'written', () => appendFile('/dev/full', text));
       await nodeWorld.files.appendDurably(path, text);
       if (!isJournal || known?.has(kindOf(text)) === true) return;
       records += 1;

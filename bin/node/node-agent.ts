@@ -1,4 +1,4 @@
-import { carryOut } from '../../node-agent/carry-out.ts';
+import { runNodeCommand } from '../../node-agent/carry-out.ts';
 import { thisNode } from '../adapters/node/node-world.ts';
 
 /**
@@ -6,7 +6,7 @@ import { thisNode } from '../adapters/node/node-world.ts';
  * result as one line of JSON. An error is printed under `failed`, with exit code 1.
  */
 try {
-  console.log(JSON.stringify(await carryOut(thisNode, process.argv[2] ?? '')));
+  console.log(JSON.stringify(await runNodeCommand(thisNode, process.argv[2] ?? '')));
 } catch (thrown) {
   console.log(JSON.stringify({ failed: thrown instanceof Error ? thrown.message : String(thrown) }));
   process.exitCode = 1;

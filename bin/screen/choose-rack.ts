@@ -5,7 +5,7 @@ import { rackFileHere } from '../session/rack/rack-file-argument.ts';
 import type { World } from '../session/world.ts';
 
 /** The rack selected in the TUI. Empty if the user has no rack yet. */
-export interface Chosen {
+export interface SelectedRack {
   readonly rack?: string;
   /** Path of the rack file, as it would be typed. */
   readonly rackFile?: string;
@@ -15,7 +15,7 @@ export interface Chosen {
 }
 
 /** Selects the rack whose rack file is in the working directory. */
-export async function chooseHere(world: World): Promise<Chosen> {
+export async function selectLocalRack(world: World): Promise<SelectedRack> {
   const rackFile = await rackFileHere(world);
   if (rackFile === undefined) return {};
   const stateDirectory = await findState(rackFile, {}, world);
@@ -23,7 +23,7 @@ export async function chooseHere(world: World): Promise<Chosen> {
 }
 
 /** Selects a rack by name. Without its rack file, only its runs and journal can be shown. */
-export async function chooseRack(rack: string, world: World): Promise<Chosen> {
-  const here = await chooseHere(world);
+export async function selectRack(rack: string, world: World): Promise<SelectedRack> {
+  const here = await selectLocalRack(world);
   return here.rack === rack ? here : { rack, stateDirectory: stateDirectoryOf(rack, world.env) };
 }

@@ -1,19 +1,19 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { CliWorld } from '../../test/fakes/cli-world.ts';
-import { FactsKeeper } from './facts-keeper.ts';
+import { RackPoller } from './facts-keeper.ts';
 import { openReader } from './open-reader.ts';
-import type { Question } from './rack-readings.ts';
+import type { ReadRequest } from './rack-readings.ts';
 
 it('keeps the last value and reports the error when the reader thread dies, until a read succeeds', async () => {
-  const asked: Question[] = [];
+  const asked: ReadRequest[] = [];
   let answer = async (): Promise<unknown> => ({ value: 'old' });
   const ask = (question: unknown) => {
-    asked.push(question as Question);
+    asked.push(question as ReadRequest);
     return answer();
   };
   const world = Object.assign(new CliWorld(), { openThread: async () => ({ ask, close: async () => undefined }) });
-  const keeper = new FactsKeeper(world, await openReader(world), { interfaces: [], isReadOnly: true }, () => undefined);
+  const keeper = new RackPoller(world, await openReader(world), { interfaces: [], isReadOnly: true }, () => undefined);
   const look = async () => {
     keeper.invalidateAll();
     keeper.look({ page: 'storage' });

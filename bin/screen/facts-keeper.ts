@@ -1,13 +1,13 @@
-import { foldView, noFacts, type PageName, type Place, type RackFacts } from '../../ui/pages/index.ts';
+import { foldView, noFacts, type PageName, type PageState, type RackFacts } from '../../ui/pages/index.ts';
 import type { World } from '../session/world.ts';
-import type { Chosen } from './choose-rack.ts';
+import type { SelectedRack } from './choose-rack.ts';
 import { followKernel } from './follow-kernel.ts';
 import { followRuns } from './follow-runs.ts';
 import type { Reader } from './open-reader.ts';
-import { type Part, sources } from './rack-readings.ts';
+import { type DataPart, sources } from './rack-readings.ts';
 
 /** The data that each page needs besides the run's events. */
-const partsOf: Readonly<Partial<Record<PageName, readonly Part[]>>> = {
+const partsByPage: Readonly<Partial<Record<PageName, readonly DataPart[]>>> = {
   racks: ['places', 'machines', 'racks'],
   machines: ['places', 'machines'],
   machine: ['machines', 'checks', 'gates', 'storage', 'boots', 'journal'],
@@ -20,22 +20,22 @@ const partsOf: Readonly<Partial<Record<PageName, readonly Part[]>>> = {
 /**
  * Every page title shows the problem count, so checks are always polled, but this much less often when not on screen.
  */
-const seldom = 3;
+const backgroundPollFactor = 3;
 
 /** `isAwaited` is true if the page is waiting for this data, and false for an update to data already shown. */
 type OnChange = (change: { readonly isAwaited: boolean }) => void;
 
 /** Polls the selected rack's data as often as the current page needs it. Read-only. */
-export class FactsKeeper {
+export class RackPoller {
   facts: RackFacts;
   readonly #world: World;
   readonly #reader: Reader;
   readonly #onChange: OnChange;
-  #chosen: Chosen = {};
+  #chosen: SelectedRack = {};
   #following = new AbortController();
   #kernel: { readonly machine: string; readonly following: AbortController } | undefined;
   /** Monotonic time of each part's last response. Infinity while a request is in flight. */
-  readonly #answered = new Map<Part, number>();
+  readonly #answered = new Map<DataPart, number>();
 
   constructor(world: World, reader: Reader, fixed: Pick<RackFacts, 'interfaces' | 'isReadOnly'>, onChange: OnChange) {
     this.#world = world;
@@ -45,7 +45,7 @@ export class FactsKeeper {
   }
 
   /** Switches to another rack and discards the previous rack's data. */
-  choose(chosen: Chosen): void {
+  choose(chosen: SelectedRack): void {
     this.close();
     this.#following = new AbortController();
     this.#chosen = chosen;
@@ -65,17 +65,17 @@ export class FactsKeeper {
   }
 
   /** Starts a refresh of each part that this page shows and that is due. */
-  look({ page, machine }: Pick<Place, 'page' | 'machine'>): void {
+  look({ page, machine }: Pick<PageState, 'page' | 'machine'>): void {
     if (machine !== this.#kernel?.machine) this.#followKernel(machine);
-    const shown = partsOf[page] ?? [];
-    for (const part of new Set<Part>([...shown, 'checks'])) {
+    const shown = partsByPage[page] ?? [];
+    for (const part of new Set<DataPart>([...shown, 'checks'])) {
       const { every, everyByMachine = 0 } = sources[part];
       const machines = this.facts.places.value?.length ?? 0;
-      const pause = Math.max(every, everyByMachine * machines) * (shown.includes(part) ? 1 : seldom);
+      const pause = Math.max(every, everyByMachine * machines) * (shown.includes(part) ? 1 : backgroundPollFactor);
       const answered = this.#answered.get(part);
       const age = answered === undefined ? Number.POSITIVE_INFINITY : this.#world.clock.monotonic() - answered;
       // Gates take a minute to evaluate. Clear old results so that they are not mistaken for current ones meanwhile.
-      if (part === 'gates' && age > seldom * pause) this.#change({ gates: {} });
+      if (part === 'gates' && age > backgroundPollFactor * pause) this.#change({ gates: {} });
       if (age >= pause) void this.#ask(part);
     }
   }
@@ -106,7 +106,7 @@ export class FactsKeeper {
     void followKernel(read, (kernel) => this.#change({ kernel }), this.#world.clock, signal);
   }
 
-  async #ask(part: Part): Promise<void> {
+  async #ask(part: DataPart): Promise<void> {
     const chosen = this.#chosen;
     this.#answered.set(part, Number.POSITIVE_INFINITY);
     const { isRackBusy, [part]: before } = this.facts;
@@ -117,7 +117,7 @@ export class FactsKeeper {
     this.#change({ [part]: reading.problem === undefined ? reading : { ...before, ...reading } }, isFirst);
   }
 
-  async #follow({ stateDirectory }: Chosen, signal: AbortSignal): Promise<void> {
+  async #follow({ stateDirectory }: SelectedRack, signal: AbortSignal): Promise<void> {
     if (stateDirectory === undefined) return;
     const isAlive = async () => {
       const isRackBusy = (await this.#world.writerOf(stateDirectory)) !== undefined;

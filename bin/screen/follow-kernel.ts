@@ -3,8 +3,8 @@ import type { Clock } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
 import type { Reading } from '../../ui/pages/index.ts';
 
-const keptLines = 40;
-const beforeNextTry = seconds(5);
+const maxLines = 40;
+const retryDelay = seconds(5);
 
 /**
  * Reports the tail of a log on every new line until the signal aborts. A reboot ends the stream; the last lines are
@@ -12,22 +12,22 @@ const beforeNextTry = seconds(5);
  */
 export async function followKernel(
   read: (onLine: (line: string) => void) => Promise<void>,
-  tell: (reading: Reading<readonly string[]>) => void,
+  report: (reading: Reading<readonly string[]>) => void,
   clock: Pick<Clock, 'sleep'>,
   signal: AbortSignal,
 ): Promise<void> {
-  const tellWhileWanted: typeof tell = (reading) => (signal.aborted ? undefined : tell(reading));
+  const reportUnlessAborted: typeof report = (reading) => (signal.aborted ? undefined : report(reading));
   let value: readonly string[] = [];
   while (!signal.aborted) {
     let lines: readonly string[] = [];
     const why = await read((line) => {
-      value = lines = [...lines, line].slice(-keptLines);
-      tellWhileWanted({ value });
+      value = lines = [...lines, line].slice(-maxLines);
+      reportUnlessAborted({ value });
     }).then(
       () => 'the machine closed the connection',
       (thrown: unknown) => faultFrom(thrown).message,
     );
-    tellWhileWanted({ value, problem: `Log stream interrupted: ${why}` });
-    await clock.sleep(beforeNextTry, signal);
+    reportUnlessAborted({ value, problem: `Log stream interrupted: ${why}` });
+    await clock.sleep(retryDelay, signal);
   }
 }

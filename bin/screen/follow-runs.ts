@@ -15,15 +15,15 @@ export async function* followRuns(
   signal: AbortSignal,
 ): AsyncGenerator<StampedEvent> {
   const path = eventLogPath(stateDirectory);
-  let toldBytes: number | undefined;
+  let seenBytes: number | undefined;
   while (!signal.aborted) {
     // A short run may have started and ended since the last poll.
     const file = await world.files.open(path);
     await file?.close();
     const bytes = file?.sizeBytes ?? 0;
-    if (bytes === toldBytes) await isAlive();
+    if (bytes === seenBytes) await isAlive();
     else yield* followEvents({ path, ...world, isAlive, signal });
-    toldBytes = bytes;
+    seenBytes = bytes;
     await world.clock.sleep(seconds(1), signal);
   }
 }

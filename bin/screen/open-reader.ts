@@ -1,11 +1,11 @@
 import { faultFrom } from '../../core/fault.ts';
 import type { Reading } from '../../ui/pages/index.ts';
 import type { World } from '../session/world.ts';
-import { type Question, readPart } from './rack-readings.ts';
+import { type ReadRequest, readPart } from './rack-readings.ts';
 
 export interface Reader {
   /** Never rejects: an error is returned as the reading's `problem`. */
-  read(question: Question): Promise<Reading<unknown>>;
+  read(question: ReadRequest): Promise<Reading<unknown>>;
   close(): Promise<void>;
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { CliWorld } from '../../test/fakes/cli-world.ts';
 import { readPart } from './rack-readings.ts';
-import { runScreen } from './run-screen.ts';
+import { runTui } from './run-screen.ts';
 
 const first = { isRackBusy: false, isFirst: true };
 
@@ -23,6 +23,6 @@ it('explains that a rack cannot be queried without its rack file', async () => {
 it('reports an invalid rack file as the commands do', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/work/rack.yaml', 'kind: [', 0o600);
-  expect(await runScreen({ readonly: false }, world)).toBe(4);
+  expect(await runTui({ readonly: false }, world)).toBe(4);
   expect(world.said.err).toContain('rack.yaml');
 });

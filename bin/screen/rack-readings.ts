@@ -7,36 +7,49 @@ import { machinesOf } from '../../ui/index.ts';
 import type { Listed, RackFacts, Reading } from '../../ui/pages/index.ts';
 import type { Listing } from '../session/printing/print-listing.ts';
 import type { World } from '../session/world.ts';
-import type { Chosen } from './choose-rack.ts';
+import type { SelectedRack } from './choose-rack.ts';
 
 /** The parts of the TUI's data that are polled. */
-export type Part = 'racks' | 'places' | 'machines' | 'checks' | 'gates' | 'storage' | 'platform' | 'journal' | 'boots';
+export type DataPart =
+  | 'racks'
+  | 'places'
+  | 'machines'
+  | 'checks'
+  | 'gates'
+  | 'storage'
+  | 'platform'
+  | 'journal'
+  | 'boots';
 
 /** A read request. Plain data, because it may be sent to a worker thread. */
-export interface Question {
-  readonly part: Part;
-  readonly chosen: Chosen;
+export interface ReadRequest {
+  readonly part: DataPart;
+  readonly chosen: SelectedRack;
   /** A process holds the rack lock. */
   readonly isRackBusy: boolean;
   /** No data has been shown for this part yet. */
   readonly isFirst: boolean;
 }
 
-interface Source<Name extends Part> {
+interface DataSource<Name extends DataPart> {
   /** Delay between a response and the next poll, while a page shows this part. */
   readonly every: Millis;
   /** Minimum delay per machine, so that large racks are polled less often. */
   readonly everyByMachine?: Millis;
-  readonly read: (chosen: Chosen, world: World, asked: Question) => Promise<RackFacts[Name]['value'] | undefined>;
+  readonly read: (
+    chosen: SelectedRack,
+    world: World,
+    asked: ReadRequest,
+  ) => Promise<RackFacts[Name]['value'] | undefined>;
 }
 
 /** How each part is read, using the same code as the matching command. Modules load when a page first needs them. */
-export const sources: { readonly [Name in Part]: Source<Name> } = {
+export const sources: { readonly [Name in DataPart]: DataSource<Name> } = {
   racks: {
     every: seconds(5),
     read: async (_, world) => {
-      const { racksOf } = await import('../actions/inspect/get-racks.ts');
-      const { items } = await racksOf(world);
+      const { listRacks } = await import('../actions/inspect/get-racks.ts');
+      const { items } = await listRacks(world);
       return items.map(({ name, pid, lastEventAt = 'never', outcome = 'unknown' }) => ({
         name,
         now: pid === undefined ? 'idle' : `running (pid ${pid})`,
@@ -49,8 +62,8 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     every: seconds(10),
     read: async ({ rackFile, ...chosen }, world) => {
       if (rackFile === undefined) return undefined;
-      const { readRackPlace } = await import('../session/rack/read-rack-place.ts');
-      const { spec } = (await readRackPlace(rackFile, stateOf(chosen), world)).rackFile;
+      const { loadRack } = await import('../session/rack/read-rack-place.ts');
+      const { spec } = (await loadRack(rackFile, stateOf(chosen), world)).rackFile;
       return spec.machines.map(({ name, failureDomain: { rack } = {}, unit }) => ({
         name,
         ...(rack === undefined ? {} : { rack }),
@@ -83,19 +96,19 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     everyByMachine: seconds(1),
     read: async ({ rackFile, ...chosen }, world) => {
       if (rackFile === undefined) return undefined;
-      const { askGatesNow } = await import('../actions/upgrade/check-upgrade.ts');
-      return askGatesNow(rackFile, stateOf(chosen), world);
+      const { evaluateUpgradeGates } = await import('../actions/upgrade/check-upgrade.ts');
+      return evaluateUpgradeGates(rackFile, stateOf(chosen), world);
     },
   },
   storage: {
     every: seconds(10),
     read: async ({ rackFile, ...chosen }, world, { isFirst }) => {
       if (rackFile === undefined) return undefined;
-      const { hasTrouble, listStorage } = await import('../actions/storage/storage-status.ts');
+      const { hasStorageProblem, listStorage } = await import('../actions/storage/storage-status.ts');
       // The resync rate needs a second sample, which the first render does not wait for.
       const second = isFirst ? undefined : { clock: world.clock };
       const listing = await listStorage(rackFile, world, stateOf(chosen), second);
-      return listed(listing, hasTrouble, ({ node }) => [node]);
+      return toTable(listing, hasStorageProblem, ({ node }) => [node]);
     },
   },
   platform: {
@@ -103,7 +116,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
     read: async ({ rackFile }, world) => {
       if (rackFile === undefined) return undefined;
       const { isReady, listPlatform } = await import('../actions/platform/platform-status.ts');
-      return listed(
+      return toTable(
         await listPlatform(rackFile, world),
         (layer) => !isReady(layer),
         () => [],
@@ -119,7 +132,7 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
       const { text, older } = await readJournalText(path, world.files);
       const { entries, broken } = readJournal(text);
       const fault = broken === undefined ? older : journalBroken({ path, ...broken });
-      const { heads, rows } = listed(
+      const { heads, rows } = toTable(
         listEntries(entries.toReversed()),
         ({ record }) => record.type === 'step.failed',
         ({ record }) => machinesOf(record),
@@ -142,10 +155,10 @@ export const sources: { readonly [Name in Part]: Source<Name> } = {
   },
 };
 
-const stateOf = ({ state }: Pick<Chosen, 'state'>) => (state === undefined ? {} : { state });
+const stateOf = ({ state }: Pick<SelectedRack, 'state'>) => (state === undefined ? {} : { state });
 
 /** Reads one part and returns its value, or the reason it is unavailable. */
-export async function readPart(asked: Question, world: World): Promise<Reading<unknown>> {
+export async function readPart(asked: ReadRequest, world: World): Promise<Reading<unknown>> {
   const { part, chosen } = asked;
   try {
     const value = await sources[part].read(chosen, world, asked);
@@ -159,7 +172,7 @@ export async function readPart(asked: Question, world: World): Promise<Reading<u
 }
 
 /** Converts a listing to the columns that its command prints without `-o wide`. */
-function listed<Item>(
+function toTable<Item>(
   { items, columns, nameOf }: Listing<Item>,
   isTrouble: (item: Item) => boolean,
   about: (item: Item) => readonly string[],

@@ -1,6 +1,6 @@
 import { serveThread } from '../adapters/host/open-thread.ts';
 import { nodeWorld } from '../node-world.ts';
-import { type Question, readPart } from './rack-readings.ts';
+import { type ReadRequest, readPart } from './rack-readings.ts';
 
 // Entry point of the worker thread in which the TUI reads rack data.
-serveThread((question: Question) => readPart(question, nodeWorld));
+serveThread((question: ReadRequest) => readPart(question, nodeWorld));

@@ -1,20 +1,27 @@
 import type { ExitCode } from '../../core/fault.ts';
 import { millis } from '../../core/values/millis.ts';
-import { chooseFace } from '../../ui/index.ts';
-import { type Deed, openBrowser, openTerminal, type PageName, pressKey, type RackFacts } from '../../ui/pages/index.ts';
-import { answer } from '../session/printing/answer.ts';
+import { chooseRenderer } from '../../ui/index.ts';
+import {
+  type KeyEffect,
+  openTerminal,
+  type PageName,
+  pressKey,
+  type RackFacts,
+  startNavigation,
+} from '../../ui/pages/index.ts';
+import { reportFaults } from '../session/printing/answer.ts';
 import type { World } from '../session/world.ts';
-import { type Chosen, chooseHere, chooseRack } from './choose-rack.ts';
-import { FactsKeeper } from './facts-keeper.ts';
-import { isWorthFrame, oldestFrame, restAfterFrame } from './frame-pace.ts';
+import { type SelectedRack, selectLocalRack, selectRack } from './choose-rack.ts';
+import { RackPoller } from './facts-keeper.ts';
+import { delayAfterFrame, maxFrameInterval, needsFrame } from './frame-pace.ts';
 import { openReader } from './open-reader.ts';
 
-export interface ScreenFlags {
+export interface TuiFlags {
   readonly readonly: boolean;
 }
 
-interface Opening {
-  readonly chosen: Chosen;
+interface TuiOptions {
+  readonly chosen: SelectedRack;
   readonly page: PageName;
   readonly isReadOnly: boolean;
 }
@@ -23,10 +30,10 @@ interface Opening {
  * Opens the TUI on the rack file in the working directory, or on the list of known racks. Exits with 0, or with the
  * fault's code if the rack file is invalid.
  */
-export const runScreen = ({ readonly: isReadOnly }: ScreenFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const chosen = await chooseHere(world);
-    await keepScreen({ chosen, page: chosen.rack === undefined ? 'racks' : 'machines', isReadOnly }, world);
+export const runTui = ({ readonly: isReadOnly }: TuiFlags, world: World): Promise<ExitCode> =>
+  reportFaults(world, async () => {
+    const chosen = await selectLocalRack(world);
+    await showTui({ chosen, page: chosen.rack === undefined ? 'racks' : 'machines', isReadOnly }, world);
     return 0;
   });
 
@@ -34,28 +41,28 @@ export const runScreen = ({ readonly: isReadOnly }: ScreenFlags, world: World): 
  * Runs the TUI until the user quits and returns the last data shown. The TUI takes no lock and changes no machine: each
  * action runs as the displayed command, on the same terminal.
  */
-export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: World): Promise<RackFacts> {
+export async function showTui({ chosen, page, isReadOnly }: TuiOptions, world: World): Promise<RackFacts> {
   const { clock, env, out, input } = world;
-  const leaving = new AbortController();
-  let isLent = false;
+  const quit = new AbortController();
+  let isSuspended = false;
   // While a command has the terminal, Ctrl-C goes to that command.
-  const forget = world.onInterrupt((isOrder) => (isOrder || !isLent ? leaving.abort() : undefined));
+  const removeHandler = world.onInterrupt((isOrder) => (isOrder || !isSuspended ? quit.abort() : undefined));
   let isDirty = true;
   const network = world.network.interfaces().filter(({ ipv4 }) => ipv4.length > 0);
   const interfaces = network.map(({ name }) => name);
   let pressedAt = Number.NEGATIVE_INFINITY;
   const reader = await openReader(world);
-  const keeper = new FactsKeeper(world, reader, { interfaces, isReadOnly }, (change) => {
-    if (isWorthFrame(change, millis(clock.monotonic() - pressedAt))) isDirty = true;
+  const poller = new RackPoller(world, reader, { interfaces, isReadOnly }, (change) => {
+    if (needsFrame(change, millis(clock.monotonic() - pressedAt))) isDirty = true;
   });
-  keeper.choose(chosen);
-  let browser = openBrowser(page);
+  poller.choose(chosen);
+  let browser = startNavigation(page);
 
-  const look = chooseFace({ isTty: true, noTui: false, env });
+  const look = chooseRenderer({ isTty: true, noTui: false, env });
   const now = () => millis(clock.now().getTime());
-  const deeds: Deed[] = [];
+  const effects: KeyEffect[] = [];
   let pause = new AbortController();
-  leaving.signal.addEventListener('abort', () => pause.abort());
+  quit.signal.addEventListener('abort', () => pause.abort());
   const redraw = () => {
     isDirty = true;
     pause.abort();
@@ -65,55 +72,55 @@ export async function keepScreen({ chosen, page, isReadOnly }: Opening, world: W
     { out, input, clock, ...look },
     (key) => {
       const pressed = pressKey(browser, key, {
-        facts: keeper.facts,
+        facts: poller.facts,
         now: now(),
         look,
         rowsOnPage: terminal.rowsOnPage(),
       });
       browser = pressed.browser;
       pressedAt = clock.monotonic();
-      if (pressed.deed !== undefined) deeds.push(pressed.deed);
+      if (pressed.deed !== undefined) effects.push(pressed.deed);
       redraw();
     },
-    leaving.signal,
+    quit.signal,
   );
 
-  const obey = async (deed: Deed): Promise<void> => {
-    if (deed.kind === 'leave') leaving.abort();
-    else if (deed.kind === 'open') keeper.choose(await chooseRack(deed.rack, world));
+  const runEffect = async (deed: KeyEffect): Promise<void> => {
+    if (deed.kind === 'leave') quit.abort();
+    else if (deed.kind === 'open') poller.choose(await selectRack(deed.rack, world));
     else {
-      isLent = true;
+      isSuspended = true;
       await terminal.lend(deed.words, async () => `Exited with code ${await world.runHere(deed.words)}.`);
-      isLent = false;
+      isSuspended = false;
       // The command may have created a rack file in this directory.
-      if (keeper.facts.rackFile === undefined) keeper.choose(await chooseHere(world));
-      keeper.invalidateAll();
+      if (poller.facts.rackFile === undefined) poller.choose(await selectLocalRack(world));
+      poller.invalidateAll();
     }
   };
 
   let drawnAt = 0;
-  let rest = oldestFrame;
+  let rest = maxFrameInterval;
   try {
-    while (!leaving.signal.aborted) {
-      keeper.look(browser.place);
+    while (!quit.signal.aborted) {
+      poller.look(browser.place);
       pause = new AbortController();
-      if (isDirty || clock.monotonic() - drawnAt >= oldestFrame) {
+      if (isDirty || clock.monotonic() - drawnAt >= maxFrameInterval) {
         isDirty = false;
         drawnAt = clock.monotonic();
-        await terminal.draw(browser, keeper.facts, now());
-        rest = restAfterFrame(millis(clock.monotonic() - drawnAt));
+        await terminal.draw(browser, poller.facts, now());
+        rest = delayAfterFrame(millis(clock.monotonic() - drawnAt));
       }
       await clock.sleep(rest, pause.signal);
-      for (let deed = deeds.shift(); deed !== undefined; deed = deeds.shift()) await obey(deed);
+      for (let deed = effects.shift(); deed !== undefined; deed = effects.shift()) await runEffect(deed);
     }
   } finally {
-    forget();
+    removeHandler();
     out.off('resize', redraw);
-    keeper.close();
+    poller.close();
     await terminal.close();
     await reader.close();
   }
-  const { isRackBusy, run } = keeper.facts;
+  const { isRackBusy, run } = poller.facts;
   if (isRackBusy && run.outcome === undefined) world.out.write(`Still running: ${run.command}\n`);
-  return keeper.facts;
+  return poller.facts;
 }

@@ -1,10 +1,10 @@
-import { askLine } from '../../ui/renderers/ask-line.ts';
+import { promptLine } from '../../ui/renderers/ask-line.ts';
 import { openSink } from '../../ui/renderers/sink.ts';
 import type { World } from './world.ts';
 
 /** Prompts for a yes or no. Returns false if standard input is not a terminal. */
-export async function askYes(question: string, { input, out }: Pick<World, 'input' | 'out'>): Promise<boolean> {
+export async function promptYesNo(question: string, { input, out }: Pick<World, 'input' | 'out'>): Promise<boolean> {
   if (input.isTTY !== true) return false;
-  const typed = await askLine(`${question} [y/N] `, { input, sink: openSink(out) }, new AbortController().signal);
+  const typed = await promptLine(`${question} [y/N] `, { input, sink: openSink(out) }, new AbortController().signal);
   return /^\s*y(es)?\s*$/i.test(typed ?? '');
 }

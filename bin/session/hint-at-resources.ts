@@ -6,7 +6,7 @@ import type { World } from './world.ts';
  * Warns if the user's own `kustomization.yaml` does not list a folder that was written next to it. Without that file,
  * Flux includes every folder that has a kustomization.
  */
-export async function hintAtResources(
+export async function warnIfNotInKustomization(
   to: string,
   folder: string,
   world: Pick<World, 'files' | 'workingDirectory' | 'out' | 'env'>,

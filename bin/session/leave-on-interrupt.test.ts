@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../core/values/millis.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { leaveOnInterrupt } from './leave-on-interrupt.ts';
+import { handleInterrupts } from './leave-on-interrupt.ts';
 
-describe('leaveOnInterrupt', () => {
+describe('handleInterrupts', () => {
   it('pauses on the first interrupt, stops on the second and exits on the third', () => {
     let interrupt = (_: boolean) => {};
     const said: string[] = [];
-    const leaving = leaveOnInterrupt(
+    const leaving = handleInterrupts(
       {
         onInterrupt: (callback) => {
           interrupt = callback;
@@ -43,7 +43,7 @@ describe('leaveOnInterrupt', () => {
         exitAt ??= clock.monotonic();
         return undefined as never;
       };
-      const leaving = leaveOnInterrupt({ clock, onInterrupt, exit }, () => undefined);
+      const leaving = handleInterrupts({ clock, onInterrupt, exit }, () => undefined);
       order(true);
       await clock.sleep(seconds(leavesAfter));
       const isStopped = leaving.stop.aborted;

@@ -1,7 +1,7 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { World } from './world.ts';
 
-export interface Leaving {
+export interface Interrupts {
   /** Aborted on the first interrupt: finish in-flight steps and start nothing new. */
   readonly pause: AbortSignal;
   /** Aborted on the second interrupt: stop as soon as it is safe. */
@@ -14,10 +14,13 @@ export interface Leaving {
 /**
  * SIGTERM escalates at this interval, so that the process exits within ten seconds, before a service manager kills it.
  */
-const betweenRequests: Millis = seconds(4);
+const escalationInterval: Millis = seconds(4);
 
 /** Maps interrupts to the plan engine's two abort signals. The third interrupt exits immediately. */
-export function leaveOnInterrupt(world: Pick<World, 'onInterrupt' | 'exit' | 'clock'>, onFirst: () => void): Leaving {
+export function handleInterrupts(
+  world: Pick<World, 'onInterrupt' | 'exit' | 'clock'>,
+  onFirst: () => void,
+): Interrupts {
   const pause = new AbortController();
   const stop = new AbortController();
   const left = new AbortController();
@@ -31,13 +34,13 @@ export function leaveOnInterrupt(world: Pick<World, 'onInterrupt' | 'exit' | 'cl
       world.exit(130);
     }
   };
-  const leaveSoon = async () => {
+  const escalate = async () => {
     while (!left.signal.aborted) {
       leave();
-      await world.clock.sleep(betweenRequests, left.signal);
+      await world.clock.sleep(escalationInterval, left.signal);
     }
   };
-  const forget = world.onInterrupt((isOrder) => (isOrder ? void leaveSoon() : leave()));
+  const forget = world.onInterrupt((isSigterm) => (isSigterm ? void escalate() : leave()));
   return {
     pause: pause.signal,
     stop: stop.signal,

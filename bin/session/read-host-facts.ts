@@ -5,16 +5,16 @@ import { seconds } from '../../core/values/millis.ts';
 import {
   AssetCache,
   type AssetState,
-  askFactory,
   findLoaders,
   type HostFacts,
   listAssets,
   parseNft,
+  probeFactory,
 } from '../../pxe/index.ts';
 import { rackAssets } from '../../rack/index.ts';
 import type { World } from './world.ts';
 
-export interface HostPlace {
+export interface HostFactsInput {
   readonly spec: RackSpec | undefined;
   readonly link: NetworkInterface | undefined;
   readonly stateDirectory: string;
@@ -27,15 +27,15 @@ const patience = seconds(10);
 
 const architectures = ['amd64', 'arm64'] as const;
 
-const usualPorts = { dhcp: 67, proxyDhcp: 4011, tftp: 69, http: 8080 };
+const defaultPorts = { dhcp: 67, proxyDhcp: 4011, tftp: 69, http: 8080 };
 
 /** Collects the host facts that determine whether this host can serve network boots. */
 export async function readHostFacts(
-  { spec, link, stateDirectory, directory, cacheDirectory }: HostPlace,
+  { spec, link, stateDirectory, directory, cacheDirectory }: HostFactsInput,
   world: World,
 ): Promise<HostFacts> {
   const { host, files, clock } = world;
-  const wanted = spec?.boot.ports ?? usualPorts;
+  const wanted = spec?.boot.ports ?? defaultPorts;
   const ports = [
     { protocol: 'UDP', port: wanted.dhcp, service: 'dhcp' },
     { protocol: 'UDP', port: wanted.proxyDhcp, service: 'proxydhcp' },
@@ -111,7 +111,7 @@ async function factoryOf(
   world: World,
 ): Promise<NonNullable<HostFacts['factory']>> {
   if (cache.every(({ isCached }) => isCached)) return { origin, isNeeded: false };
-  const why = await askFactory(origin, { ...world, patience });
+  const why = await probeFactory(origin, { ...world, patience });
   return { origin, isNeeded: true, ...(why === undefined ? {} : { why }) };
 }
 

@@ -15,7 +15,7 @@ export interface EventLog {
  * Size at which the log is compacted. That drops earlier runs and older network events, which unknown machines can
  * generate without limit. Anything that must persist is in the journal.
  */
-const enoughBytes = 16 * 1024 * 1024;
+const defaultMaxBytes = 16 * 1024 * 1024;
 
 /**
  * Records a run's events, so that they outlive the TUI and can be watched from another terminal. A write error silently
@@ -24,12 +24,12 @@ const enoughBytes = 16 * 1024 * 1024;
 export async function recordEvents(
   stateDirectory: string,
   files: Pick<Files, 'open' | 'appendDurably' | 'writeAtomically'>,
-  mostBytes = enoughBytes,
+  maxBytes = defaultMaxBytes,
 ): Promise<EventLog> {
   const path = eventLogPath(stateDirectory);
   let waiting: string[] = [];
   let writing: Promise<void> | undefined;
-  let isLost = false;
+  let isDisabled = false;
   let sizeBytes = 0;
   /** What survives compaction: this run's latest event per type and subject, plus the most recent network events. */
   const outline = new Map<string, string>();
@@ -45,18 +45,18 @@ export async function recordEvents(
     }
     network.push(line);
     networkBytes += line.length;
-    while (networkBytes > mostBytes / 4) networkBytes -= network.shift()?.length ?? networkBytes;
+    while (networkBytes > maxBytes / 4) networkBytes -= network.shift()?.length ?? networkBytes;
   };
 
   const write = async () => {
-    while (waiting.length > 0 && !isLost) {
+    while (waiting.length > 0 && !isDisabled) {
       const lines = waiting.splice(0).join('');
-      const isFull = sizeBytes + lines.length > mostBytes;
+      const isFull = sizeBytes + lines.length > maxBytes;
       // The queued events are already in the outline.
       const text = isFull ? [...outline.values(), ...network].join('') : lines;
       sizeBytes = isFull ? text.length : sizeBytes + text.length;
       await (isFull ? files.writeAtomically(path, text, 0o600) : files.appendDurably(path, text)).catch(() => {
-        isLost = true;
+        isDisabled = true;
       });
     }
     writing = undefined;
@@ -69,7 +69,7 @@ export async function recordEvents(
   if (sizeBytes > 0) waiting.push('\n');
   return {
     note(event) {
-      if (isLost) return;
+      if (isDisabled) return;
       const line = `${JSON.stringify(event)}\n`;
       keep(event, line);
       waiting.push(line);

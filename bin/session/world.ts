@@ -1,23 +1,23 @@
 import type { JournalWriter } from '../../core/journal/journal.ts';
 import type {
-  AskHttp,
-  AskPinned,
   Clock,
+  FetchHttp,
+  FetchPinned,
   Files,
   InScratchFolder,
-  KnockUdp,
   LargeFiles,
   Network,
   OpenHttp,
+  ProbeUdp,
   Random,
   RunProgram,
 } from '../../core/ports.ts';
-import type { FaceOptions } from '../../ui/index.ts';
+import type { RendererOptions } from '../../ui/index.ts';
 import type { Thread } from '../adapters/host/open-thread.ts';
 import type { ReadHost } from '../adapters/host/read-host.ts';
 
 /** The verbosity flags. Set once, before a command runs. */
-export interface Talk {
+export interface Verbosity {
   quiet?: boolean;
   verbose?: boolean;
 }
@@ -33,19 +33,19 @@ export interface World {
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
-  readonly askHttp: AskHttp;
-  readonly askPinned: AskPinned;
-  readonly knockUdp: KnockUdp;
+  readonly askHttp: FetchHttp;
+  readonly askPinned: FetchPinned;
+  readonly knockUdp: ProbeUdp;
   readonly openHttp: OpenHttp;
   readonly runProgram: RunProgram;
   readonly largeFiles: LargeFiles;
   readonly inScratchFolder: InScratchFolder;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
-  readonly talk: Talk;
-  readonly out: FaceOptions['out'];
-  readonly err: FaceOptions['err'];
-  readonly input: FaceOptions['input'];
+  readonly talk: Verbosity;
+  readonly out: RendererOptions['out'];
+  readonly err: RendererOptions['err'];
+  readonly input: RendererOptions['input'];
   /** Lists the subfolders of a folder. Empty if the folder does not exist. */
   foldersIn(directory: string): Promise<readonly string[]>;
   /** Locks a directory for this process. Throws `platform/held-by-another`. */
@@ -53,10 +53,10 @@ export interface World {
   /** Returns the PID that holds a directory's lock, or `undefined`. */
   writerOf(directory: string): Promise<number | undefined>;
   /**
-   * Registers an interrupt handler and returns a function that removes it. `isOrder` is true for SIGTERM, which is soon
+   * Registers an interrupt handler and returns a function that removes it. `isSigterm` is true for SIGTERM, which is soon
    * followed by a forced kill, and false for Ctrl-C, which the operator can repeat.
    */
-  onInterrupt(callback: (isOrder: boolean) => void): () => void;
+  onInterrupt(callback: (isSigterm: boolean) => void): () => void;
   /**
    * Returns a function that does what Ctrl-C does, for code that reads it as a key. Returns `undefined` in a background
    * process, which would be stopped if it read from the terminal.

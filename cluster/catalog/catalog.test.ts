@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
-import { problemsOf } from '../../test/catalog/definition-problems.ts';
-import { everyTemplate } from '../../test/catalog/every-order.ts';
+import { crdProblems } from '../../test/catalog/definition-problems.ts';
+import { allTemplateObjects } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { cozystackPackage } from '../cozystack/cozystack-package.ts';
 import { chartObjects } from '../delivery/chart-objects.ts';
@@ -44,7 +44,7 @@ describe('the catalog', () => {
   it('has a template that is a valid component', () => {
     const facts = platformFacts(everything, catalog);
     const release = chartObjects(template, template.chart!, template.values!(facts), facts);
-    expect([...release, ...template.config!(facts)].flatMap(problemsOf)).toEqual([]);
+    expect([...release, ...template.config!(facts)].flatMap(crdProblems)).toEqual([]);
     expect(catalog.map(({ id }) => id)).toEqual(expect.arrayContaining([...template.needs!, ...template.after!]));
   });
 
@@ -68,7 +68,7 @@ describe('the catalog', () => {
   });
 
   it('keeps components whose CRDs tenants use, because deleting a CRD deletes its objects', () => {
-    const groups = everyTemplate(everything).map(({ apiVersion }) => apiVersion.split('/')[0] ?? '');
+    const groups = allTemplateObjects(everything).map(({ apiVersion }) => apiVersion.split('/')[0] ?? '');
     const defining = withSource.filter(({ id }) =>
       chartFacts(id).objects.some(
         ({ kind, name }) => kind === 'CustomResourceDefinition' && groups.some((group) => name.endsWith(`.${group}`)),
@@ -133,7 +133,7 @@ describe('the catalog', () => {
     const refused = objects.flatMap((object: KubeObject) => {
       const kind = `${object.apiVersion} ${object.kind}`;
       if (builtIn.test(kind)) return [];
-      return (problemsOf(object) ?? [`there is no CRD for ${kind}`]).map((problem) => `${kind} ${problem}`);
+      return (crdProblems(object) ?? [`there is no CRD for ${kind}`]).map((problem) => `${kind} ${problem}`);
     });
     expect(refused).toEqual([]);
   });

@@ -39,7 +39,7 @@ export interface Component {
   /** The gate that stays closed until this component is ready. */
   readonly provides?: Gate;
   /** What it requires of the machines. These must be in place at install time. */
-  readonly node?: NodeNeeds;
+  readonly node?: NodeRequirements;
   /** Every known image that it runs, including those of its `config`. */
   readonly images: readonly string[];
   /** Releases that its operator downloads itself, as `NAME:VERSION` in a mirror. */
@@ -99,7 +99,7 @@ export interface ObjectReference {
   readonly namespace?: string;
 }
 
-export interface NodeNeeds {
+export interface NodeRequirements {
   /** Image Factory extensions, such as `siderolabs/drbd`. */
   readonly extensions?: readonly string[];
   /** The longest allowed prefix of the pod subnet: 20 requires a /20 or larger. */

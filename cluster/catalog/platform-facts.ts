@@ -1,6 +1,6 @@
 import { zoneOf } from '../../core/rack-spec/keys/machine-entry.ts';
 import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
-import { usualPool } from '../../core/rack-spec/keys/storage.ts';
+import { defaultPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Pins, pinsOf } from '../charts/pins.ts';
@@ -44,7 +44,7 @@ export interface PlatformFacts {
   /** Whether the platform includes a component. */
   readonly has: (component: string) => boolean;
   /** Caps a desired replica count at the number of nodes. */
-  readonly replicas: (wished: number) => number;
+  readonly replicas: (desired: number) => number;
   /** The replica count for workloads that need a quorum. */
   readonly voters: 1 | 3;
 }
@@ -87,7 +87,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     controlPlanes: machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
     nodes,
     // LINSTOR also runs satellites on control planes, whether or not they run workloads.
-    storageNodes: count(withPool(usualPool)) || nodes,
+    storageNodes: count(withPool(defaultPool)) || nodes,
     pools: pools.filter((pool) => pool.nodes > 0),
     copies: spec.storage?.replicas ?? 3,
     agentImage: spec.nodeAgent,
@@ -96,7 +96,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     imageMirrors: mirrorsForTenants(spec),
     pins: pinsOf(spec),
     has: (component) => ids.has(component),
-    replicas: (wished) => Math.max(1, Math.min(wished, nodes)),
+    replicas: (desired) => Math.max(1, Math.min(desired, nodes)),
     voters: nodes < 3 ? 1 : 3,
   };
 }

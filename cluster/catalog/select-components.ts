@@ -49,15 +49,18 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
     else if (known(id, ['with', at])) select(id);
   }
 
-  const components = inOrder(catalog.filter(({ id }) => selected.has(id)));
+  const components = sortByDependency(catalog.filter(({ id }) => selected.has(id)));
   const network = components.find(({ provides }) => provides === 'network');
   if (network !== undefined && cni !== 'none') {
     const allowed = `allowed: cluster.cni: none, or ${network.id} under platform.without`;
     refuse([], `installs the CNI ${network.id}, but cluster.cni is ${cni}; ${allowed}`);
   }
-  const wanting = components.find(({ needs = [] }) => needs.includes('storage'));
-  if (wanting !== undefined && components.every(({ provides }) => provides !== 'storage')) {
-    refuse([], `${wanting.id} needs storage, but no component provides it; allowed: linstor under platform.with`);
+  const storageConsumer = components.find(({ needs = [] }) => needs.includes('storage'));
+  if (storageConsumer !== undefined && components.every(({ provides }) => provides !== 'storage')) {
+    refuse(
+      [],
+      `${storageConsumer.id} needs storage, but no component provides it; allowed: linstor under platform.with`,
+    );
   }
   return { components, problems };
 }
@@ -72,7 +75,7 @@ export const needsOf = (component: Component, among: readonly Component[]): read
 ];
 
 /** Sorts by dependency and otherwise keeps the order. A cycle is a bug in the catalog. */
-function inOrder(components: readonly Component[]): readonly Component[] {
+function sortByDependency(components: readonly Component[]): readonly Component[] {
   const placed: Component[] = [];
   let left = components;
   while (left.length > 0) {

@@ -4,7 +4,7 @@ import { kubevirt } from '../catalog/kubevirt/kubevirt.ts';
 import { linstor } from '../catalog/linstor/linstor.ts';
 
 /** Cozystack's packages run the same software as these components and have the same machine requirements. */
-export const cozystackNeeds: readonly Pick<Component, 'id' | 'node'>[] = [
+export const cozystackRequirements: readonly Pick<Component, 'id' | 'node'>[] = [
   { ...kubeOvn, id: 'networking' },
   linstor,
   kubevirt,

@@ -1,7 +1,7 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { firstHostOf } from '../catalog/kube-ovn/kube-ovn.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
-import { ownValues } from '../delivery/layers.ts';
+import { operatorValues } from '../delivery/layers.ts';
 import { mergeValues } from '../delivery/merge-values.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 
@@ -29,6 +29,6 @@ export function cozystackPackage(spec: RackSpec): KubeObject {
     bundles: { enabledPackages: packages(spec.platform?.with), disabledPackages: packages(spec.platform?.without) },
   };
   const { name, ...kind } = rootPackage;
-  const values = mergeValues(ours, ownValues(spec, 'cozystack'));
+  const values = mergeValues(ours, operatorValues(spec, 'cozystack'));
   return { ...kind, metadata: { name }, spec: { variant: 'isp-full', components: { platform: { values } } } };
 }

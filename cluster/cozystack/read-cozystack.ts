@@ -1,5 +1,5 @@
-import type { JudgedLayer } from '../delivery/judge-platform.ts';
-import { type Reading, readingOf } from '../delivery/read-objects.ts';
+import type { LayerNode } from '../delivery/judge-platform.ts';
+import { type ObjectStatus, objectStatusOf } from '../delivery/read-objects.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { readiness } from '../kube/readiness.ts';
@@ -25,7 +25,9 @@ export async function readCozystack(client: Pick<KubeClient, 'get' | 'list'>, si
     ...(first === undefined ? [] : [first]),
     ...releases,
   ];
-  const readings = new Map<string, Reading>(objects.map((one) => [idOf(one.metadata), readingOf(one, readiness(one))]));
+  const readings = new Map<string, ObjectStatus>(
+    objects.map((one) => [idOf(one.metadata), objectStatusOf(one, readiness(one))]),
+  );
   const layers = objects.map(layerOf);
   if (first === undefined) {
     layers.push({ id: idOf(root), component: { title: rootPackage.name }, needs: [rootPackage.name] });
@@ -39,7 +41,7 @@ const packageOf = ({ metadata }: KubeObject) => metadata.labels?.['cozystack.io/
 
 const idOf = (named: unknown) => [digText(named, 'namespace'), digText(named, 'name')].filter(Boolean).join('/');
 
-const layerOf = (object: KubeObject): JudgedLayer => ({
+const layerOf = (object: KubeObject): LayerNode => ({
   id: idOf(object.metadata),
   component: { title: packageOf(object) ?? object.metadata.name },
   needs: digList(object, 'spec', 'dependsOn').map(idOf),

@@ -4,7 +4,7 @@ import { pinnedImages } from '../charts/pins.ts';
 import { fluxNamespace } from '../flux/flux-objects.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 
-interface Released extends Pick<Component, 'id' | 'namespace' | 'minutes' | 'images'> {
+interface ReleaseOptions extends Pick<Component, 'id' | 'namespace' | 'minutes' | 'images'> {
   /** The Helm release name. Defaults to `id`. */
   readonly releaseName?: string;
   /** For a remote cluster: its kubeconfig Secret and that Secret's namespace, where the HelmRelease must also be. */
@@ -15,7 +15,12 @@ interface Released extends Pick<Component, 'id' | 'namespace' | 'minutes' | 'ima
  * The source and HelmRelease of a chart, for Flux 2.8 and newer. A failed release is retried in place, without an
  * uninstall.
  */
-export function chartObjects(component: Released, chart: Chart, values: HelmValues, origins: Origins): KubeObject[] {
+export function chartObjects(
+  component: ReleaseOptions,
+  chart: Chart,
+  values: HelmValues,
+  origins: Origins,
+): KubeObject[] {
   const { id, releaseName = id, namespace, minutes = 10, within } = component;
   const target = namespace?.name ?? fluxNamespace;
   const crds = chart.skipsDefinitions ? 'Skip' : 'CreateReplace';

@@ -1,8 +1,8 @@
 import { minutes } from '../../core/values/millis.ts';
 import { spanBetween } from '../../core/values/timestamp.ts';
-import type { Reading } from './read-objects.ts';
+import type { ObjectStatus } from './read-objects.ts';
 
-export interface JudgedLayer {
+export interface LayerNode {
   readonly id: string;
   readonly component: { readonly title: string };
   readonly needs: readonly string[];
@@ -20,9 +20,9 @@ export interface LayerState {
 }
 
 /** Computes the state of each layer. A waiting layer reports its first unready dependency and what blocks that one. */
-export function judgePlatform(
-  layers: readonly JudgedLayer[],
-  readings: ReadonlyMap<string, Reading>,
+export function evaluatePlatform(
+  layers: readonly LayerNode[],
+  readings: ReadonlyMap<string, ObjectStatus>,
 ): readonly LayerState[] {
   const isReady = (id: string) => (readings.get(id)?.kind ?? 'ready') === 'ready';
   const firstNeed = (id: string) => layers.find((one) => one.id === id)?.needs.find((need) => !isReady(need));
@@ -53,7 +53,7 @@ export function judgePlatform(
 const severity: readonly LayerState['state'][] = ['failed', 'busy', 'waiting', 'ready'];
 
 /** Formats a layer's message with its age. Whole minutes only, because a watch prints every line that changes. */
-export function renderWait({ says, since }: LayerState, now: Date): string {
+export function formatLayerStatus({ says, since }: LayerState, now: Date): string {
   const count = Math.floor(spanBetween(since, now.toISOString()) / minutes(1));
   return count > 0 ? `${says}, ${count} min` : says;
 }

@@ -6,12 +6,17 @@ import type { Layer } from './layers.ts';
 import { referenceTo } from './read-objects.ts';
 
 /** What Flux needs to know about a layer, or any other set of objects that is applied and checked as a unit. */
-export interface Applied extends Pick<Layer, 'id' | 'objects' | 'needs' | 'ready' | 'watches' | 'manifest'> {
+export interface ApplyUnit extends Pick<Layer, 'id' | 'objects' | 'needs' | 'ready' | 'watches' | 'manifest'> {
   readonly component: Pick<Component, 'minutes' | 'isKept'>;
 }
 
 /** The Kustomization that applies a layer from `path` in the cluster's Flux source. */
-export function layerKustomization(layer: Applied, path: string, sourceKind: string, partOf = 'platform'): KubeObject {
+export function layerKustomization(
+  layer: ApplyUnit,
+  path: string,
+  sourceKind: string,
+  partOf = 'platform',
+): KubeObject {
   const { id, component, objects, needs, ready, watches, manifest } = layer;
   return {
     apiVersion: 'kustomize.toolkit.fluxcd.io/v1',

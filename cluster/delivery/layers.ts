@@ -32,7 +32,7 @@ export function platformLayers(spec: RackSpec): readonly Layer[] {
   const lastOf = (id: string) => ((configs.get(id) ?? []).length > 0 ? `${id}-config` : id);
   return components.flatMap((component): Layer[] => {
     const { id, chart, manifest, ready = [], watches = [] } = component;
-    const values = mergeValues(component.values?.(facts) ?? {}, ownValues(spec, id));
+    const values = mergeValues(component.values?.(facts) ?? {}, operatorValues(spec, id));
     const first: Layer = {
       id,
       component,
@@ -64,7 +64,7 @@ export function layersWithoutVolumes(layers: readonly Layer[]): readonly Layer[]
 }
 
 /** The operator's Helm values for a component. */
-export function ownValues({ platform }: RackSpec, id: string): HelmValues {
+export function operatorValues({ platform }: RackSpec, id: string): HelmValues {
   const own = platform?.values[id] ?? {};
   if (typeof own === 'string') throw new Error(`the values ${own} were not loaded`);
   return own;
@@ -75,11 +75,11 @@ function namespaceOf({ namespace, chart, manifest }: Component): KubeObject[] {
   if (namespace === undefined || namespace.name === 'kube-system') return [];
   // A manifest includes its own namespace.
   if (manifest !== undefined && chart === undefined) return [];
-  return [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace.name, ...namespaceMarks(namespace) } }];
+  return [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace.name, ...namespaceMetadata(namespace) } }];
 }
 
 /** The labels and annotations of a platform namespace, whether it comes from here or from a manifest. */
-export const namespaceMarks = ({ privileged }: NonNullable<Component['namespace']>) => ({
+export const namespaceMetadata = ({ privileged }: NonNullable<Component['namespace']>) => ({
   ...(privileged ? { labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } } : {}),
   // Pruning a namespace would delete everything in it, including objects that others created.
   annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' },

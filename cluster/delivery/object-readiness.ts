@@ -14,7 +14,7 @@ const ready: Readiness = { kind: 'ready' };
 export function objectReadiness(object: KubeObject, rules: readonly ReadyRule[] = []): Readiness {
   const waiting = (why: string): Readiness => ({ kind: 'waiting', reason: `${nameOf(object)}${why}` });
   const rule = rules.find(({ apiVersion, kind }) => apiVersion === object.apiVersion && kind === object.kind);
-  if (rule !== undefined) return keepsRule(object, rule) ? ready : waiting(`: ${saysInstead(object, rule)}`);
+  if (rule !== undefined) return satisfiesRule(object, rule) ? ready : waiting(`: ${describeUnmetRule(object, rule)}`);
   if (object.apiVersion.includes('.toolkit.fluxcd.io/')) return readiness(object);
   switch (object.kind) {
     case 'CustomResourceDefinition':
@@ -30,7 +30,7 @@ export function objectReadiness(object: KubeObject, rules: readonly ReadyRule[] 
   }
 }
 
-function keepsRule(object: KubeObject, rule: ReadyRule): boolean {
+function satisfiesRule(object: KubeObject, rule: ReadyRule): boolean {
   if ('field' in rule) return dig(object, ...rule.field.split('.')) === rule.is;
   return digText(conditionOf(object, rule.condition), 'status') === 'True';
 }
@@ -38,7 +38,7 @@ function keepsRule(object: KubeObject, rule: ReadyRule): boolean {
 const conditionOf = (object: KubeObject, type: string) =>
   digList(object, 'status', 'conditions').find((one) => dig(one, 'type') === type);
 
-function saysInstead(object: KubeObject, rule: ReadyRule): string {
+function describeUnmetRule(object: KubeObject, rule: ReadyRule): string {
   if ('field' in rule) return `${rule.field} is ${digText(object, ...rule.field.split('.')) ?? 'not set'}`;
   return digText(conditionOf(object, rule.condition), 'message') ?? `not ${rule.condition} yet`;
 }

@@ -1,9 +1,9 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type Applied, layerKustomization } from './layer-kustomization.ts';
-import { inSource, listOfResources, type TreeFile, treeFile } from './tree-file.ts';
+import { type ApplyUnit, layerKustomization } from './layer-kustomization.ts';
+import { fluxSourcePaths, listOfResources, type TreeFile, treeFile } from './tree-file.ts';
 
 /** A tenant or service as a self-contained folder for the Flux repository. No other file there needs to change. */
-export interface Order {
+export interface InstanceFolder {
   readonly folder: string;
   readonly files: readonly TreeFile[];
   /** The folder of its tenant, which must exist. */
@@ -12,7 +12,7 @@ export interface Order {
   readonly remarks: readonly string[];
 }
 
-interface Ordered extends Omit<Applied, 'component'> {
+interface InstanceUnit extends Omit<ApplyUnit, 'component'> {
   /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
 }
@@ -21,17 +21,17 @@ interface Ordered extends Omit<Applied, 'component'> {
  * Renders the files of a tenant or service, and of its prerequisite `first`. The objects are one folder deeper than
  * Flux discovers by itself: their CRDs may not exist yet, which would block everything next to them.
  */
-export function orderFiles(
-  ordered: Ordered,
+export function instanceFiles(
+  unit: InstanceUnit,
   folder: string,
   remarks: readonly string[],
   spec: RackSpec,
-  first?: Ordered,
+  first?: InstanceUnit,
 ): readonly TreeFile[] {
-  const { kind, pathOf } = inSource(spec);
+  const { kind, pathOf } = fluxSourcePaths(spec);
   const parts = [
     ...(first === undefined ? [] : [{ part: first, at: `${folder}/first`, said: [] }]),
-    { part: ordered, at: `${folder}/objects`, said: remarks },
+    { part: unit, at: `${folder}/objects`, said: remarks },
   ];
   const kustomizations = parts.map(({ part: { minutes, ...part }, at }) => {
     // Deleting the folder must not delete data, so Flux leaves the objects running.

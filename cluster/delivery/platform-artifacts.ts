@@ -63,9 +63,9 @@ function sourcesOf(one: Pick<Component, 'id' | 'chart' | 'manifest'>, { mirror }
 
 function digestOf(
   { digest, commit }: Chart | Manifest,
-  isAtHome: boolean,
+  isUpstream: boolean,
 ): Pick<Artifact, 'digest' | 'isFetchedByDigest'> {
-  if (commit !== undefined) return { digest: `sha1:${commit}`, ...(isAtHome ? { isFetchedByDigest: true } : {}) };
+  if (commit !== undefined) return { digest: `sha1:${commit}`, ...(isUpstream ? { isFetchedByDigest: true } : {}) };
   return digest === undefined ? {} : { digest: `sha256:${digest}` };
 }
 

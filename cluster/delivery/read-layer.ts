@@ -4,7 +4,7 @@ import type { KubeClient } from '../kube/kube-client.ts';
 import { digList, digText, type KubeObject, nameOf } from '../kube/kube-object.ts';
 import { readiness } from '../kube/readiness.ts';
 import type { Layer } from './layers.ts';
-import { type Reading, readingOf, readObjects, referenceTo } from './read-objects.ts';
+import { type ObjectStatus, objectStatusOf, readObjects, referenceTo } from './read-objects.ts';
 
 /**
  * Reads whether a layer is ready. `isFollowed` means that Flux reconciles it from its source through a Kustomization.
@@ -15,7 +15,7 @@ export async function readLayer(
   client: Pick<KubeClient, 'get'>,
   { isFollowed }: { readonly isFollowed: boolean },
   signal?: AbortSignal,
-): Promise<Reading> {
+): Promise<ObjectStatus> {
   const version = 'kustomize.toolkit.fluxcd.io/v1';
   const kustomization = isFollowed ? await client.get(version, 'Kustomization', id, fluxNamespace, signal) : undefined;
   if (isFollowed && kustomization === undefined) {
@@ -33,14 +33,14 @@ export async function readLayer(
       reason: `${nameOf(stale.wanted)} was created for a different set of machines: run \`rackwright up\``,
     };
   if (kustomization === undefined || (is.kind !== 'ready' && !cannotApply(kustomization))) return is;
-  const says = readiness(kustomization);
-  if (says.kind !== 'ready') return readingOf(kustomization, says);
+  const status = readiness(kustomization);
+  if (status.kind !== 'ready') return objectStatusOf(kustomization, status);
   // Ready may still refer to the previous revision.
   const kind = digText(kustomization, 'spec', 'sourceRef', 'kind') ?? 'GitRepository';
   const source = await client.get('source.toolkit.fluxcd.io/v1', kind, fluxNamespace, fluxNamespace, signal);
   const fetched = source === undefined ? undefined : revisionOf(source);
   return fetched === undefined || fetched === revisionOf(kustomization)
-    ? says
+    ? status
     : { kind: 'waiting', reason: `${nameOf(kustomization)}: ${fetched} is not applied yet` };
 }
 

@@ -5,14 +5,14 @@ import { digList, digText, type KubeObject, nameOf } from '../kube/kube-object.t
 import type { Readiness } from '../kube/readiness.ts';
 import { objectReadiness } from './object-readiness.ts';
 
-export type Reading = Readiness & { readonly since?: string };
+export type ObjectStatus = Readiness & { readonly since?: string };
 
 /** Adds the time of the last readiness transition, or else the creation time. */
-export function readingOf(object: KubeObject, is: Readiness): Reading {
-  const said = digList(object, 'status', 'conditions').find((one) =>
+export function objectStatusOf(object: KubeObject, is: Readiness): ObjectStatus {
+  const condition = digList(object, 'status', 'conditions').find((one) =>
     /^(Ready|Available)$/.test(digText(one, 'type') ?? ''),
   );
-  const since = digText(said, 'lastTransitionTime') ?? digText(object, 'metadata', 'creationTimestamp');
+  const since = digText(condition, 'lastTransitionTime') ?? digText(object, 'metadata', 'creationTimestamp');
   return is.kind === 'ready' || since === undefined ? is : { ...is, since };
 }
 
@@ -20,15 +20,15 @@ export function readingOf(object: KubeObject, is: Readiness): Reading {
  * Reads whether all of these objects exist and are ready. Otherwise reports one that is not, preferring a stalled one.
  */
 export async function readObjects(
-  wished: readonly ObjectReference[],
+  references: readonly ObjectReference[],
   client: Pick<KubeClient, 'get'>,
   signal?: AbortSignal,
   rules: readonly ReadyRule[] = [],
-): Promise<Reading> {
+): Promise<ObjectStatus> {
   const found = await Promise.all(
-    wished.map(async ({ apiVersion, kind, name, namespace }): Promise<Reading> => {
+    references.map(async ({ apiVersion, kind, name, namespace }): Promise<ObjectStatus> => {
       const object = await client.get(apiVersion, kind, name, namespace, signal);
-      if (object !== undefined) return readingOf(object, objectReadiness(object, rules));
+      if (object !== undefined) return objectStatusOf(object, objectReadiness(object, rules));
       const metadata = { name, ...(namespace === undefined ? {} : { namespace }) };
       return { kind: 'waiting', reason: `${nameOf({ kind, metadata })} not found` };
     }),

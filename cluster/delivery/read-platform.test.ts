@@ -3,16 +3,16 @@ import { rackWith } from '../../test/catalog/rack-with.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { Readiness } from '../kube/readiness.ts';
-import { judgePlatform, renderWait } from './judge-platform.ts';
+import { evaluatePlatform, formatLayerStatus } from './judge-platform.ts';
 import { platformLayers } from './layers.ts';
 import { readPlatform } from './read-platform.ts';
 
 const layers = platformLayers(rackWith({}));
 const judged = (readings: Readonly<Record<string, Readiness>>) =>
-  judgePlatform(layers, new Map(layers.map(({ id }) => [id, readings[id] ?? { kind: 'ready' }])));
+  evaluatePlatform(layers, new Map(layers.map(({ id }) => [id, readings[id] ?? { kind: 'ready' }])));
 const waiting = (reason: string): Readiness => ({ kind: 'waiting', reason });
 
-describe('judgePlatform', () => {
+describe('evaluatePlatform', () => {
   it('reports the dependency that a layer waits for and what blocks it', () => {
     const said = judged({
       linstor: waiting('HelmRelease flux-system/linstor not found'),
@@ -102,7 +102,7 @@ describe('readPlatform', () => {
       'HelmRelease linstor': undefined,
     };
     const [, linstor] = await readPlatform(rackWith({}), but(odd));
-    expect(renderWait(linstor!, new Date('2026-01-01T10:02:30Z'))).toMatch(
+    expect(formatLayerStatus(linstor!, new Date('2026-01-01T10:02:30Z'))).toMatch(
       /^waiting for cert-manager-config: .*its webhook refuses, 2 min$/,
     );
   });

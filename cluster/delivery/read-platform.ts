@@ -1,9 +1,9 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { readStoppedFlux } from '../catalog/flux/read-stopped-flux.ts';
+import { readUnreadyFlux } from '../catalog/flux/read-stopped-flux.ts';
 import { isCozystack } from '../cozystack/cozystack-package.ts';
 import { readCozystack } from '../cozystack/read-cozystack.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
-import { judgePlatform, type LayerState } from './judge-platform.ts';
+import { evaluatePlatform, type LayerState } from './judge-platform.ts';
 import { layersWithoutVolumes, platformLayers } from './layers.ts';
 import { readLayer } from './read-layer.ts';
 
@@ -15,12 +15,12 @@ export async function readPlatform(
 ): Promise<readonly LayerState[]> {
   if (isCozystack(spec)) {
     const { layers, readings } = await readCozystack(client, signal);
-    return judgePlatform(layers, readings);
+    return evaluatePlatform(layers, readings);
   }
   const isFollowed = spec.flux.source !== undefined;
   // Without a Flux source, only the layers that `up` applied exist.
   const layers = isFollowed ? platformLayers(spec) : layersWithoutVolumes(platformLayers(spec));
   const read = layers.map(async (one) => [one.id, await readLayer(one, client, { isFollowed }, signal)] as const);
-  const states = judgePlatform(layers, new Map(await Promise.all(read)));
-  return [...(await readStoppedFlux(client, signal)), ...states];
+  const states = evaluatePlatform(layers, new Map(await Promise.all(read)));
+  return [...(await readUnreadyFlux(client, signal)), ...states];
 }

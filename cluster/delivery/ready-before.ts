@@ -1,9 +1,9 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { platformLayers } from './layers.ts';
-import type { OrderProblem } from './order-unfit.ts';
+import type { InstanceProblem } from './order-unfit.ts';
 
 /** Finds the layers that mark these components as ready, and reports components that the platform lacks. */
-export function readyBefore(components: readonly string[], spec: RackSpec) {
+export function requiredLayers(components: readonly string[], spec: RackSpec) {
   const layers = platformLayers(spec);
   const found = components.map((id) => ({ id, layer: layers.findLast(({ component }) => component.id === id)?.id }));
   return {
@@ -11,7 +11,7 @@ export function readyBefore(components: readonly string[], spec: RackSpec) {
     problems: found
       .filter(({ layer }) => layer === undefined)
       .map(
-        ({ id }): OrderProblem => ({
+        ({ id }): InstanceProblem => ({
           at: 'platform',
           message: `does not include ${id}; allowed: ${id} under platform.with`,
         }),

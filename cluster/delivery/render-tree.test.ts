@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { problemsOf } from '../../test/catalog/definition-problems.ts';
+import { crdProblems } from '../../test/catalog/definition-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { ferretdbImages } from '../catalog/ferretdb/ferretdb-objects.ts';
@@ -33,7 +33,7 @@ describe('renderTree', () => {
     const layers = tree.get('platform/layers.yaml') ?? [];
     const names = layers.map(({ metadata }) => metadata.name);
     for (const [at, layer] of layers.entries()) {
-      expect(problemsOf(layer)).toEqual([]);
+      expect(crdProblems(layer)).toEqual([]);
       expect(tree.has(`${String(dig(layer, 'spec', 'path')).slice(2)}/kustomization.yaml`)).toBe(true);
       const needs = digList(layer, 'spec', 'dependsOn').map((one) => dig(one, 'name'));
       expect(names.slice(0, at)).toEqual(expect.arrayContaining(needs));
@@ -133,7 +133,7 @@ describe('renderTree', () => {
     it('keeps each chart version and adds the credentials and CA of the mirror', () => {
       for (const { id, chart } of catalog.filter((one) => one.chart !== undefined)) {
         const one = mirrored.get(`platform/${id}/objects.yaml`)?.find(isSource);
-        expect(problemsOf(one!)).toEqual([]);
+        expect(crdProblems(one!)).toEqual([]);
         expect(one?.['spec']).toMatchObject({
           ...{ url: `${source.charts}/${chart!.name}`, ref: { tag: chart!.version } },
           ...{ insecure: true, secretRef: { name: 'mirror' }, certSecretRef: { name: 'ca' } },

@@ -5,9 +5,9 @@ import { pinnedImages, pinsOf } from '../charts/pins.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { chartsFolder, serviceChartSource, serviceCharts } from '../services/chart/service-charts.ts';
 import { layerKustomization } from './layer-kustomization.ts';
-import { type Layer, namespaceMarks, platformLayers } from './layers.ts';
+import { type Layer, namespaceMetadata, platformLayers } from './layers.ts';
 import { manifestName } from './platform-artifacts.ts';
-import { inSource, listOfResources, type TreeFile, treeFile } from './tree-file.ts';
+import { fluxSourcePaths, listOfResources, type TreeFile, treeFile } from './tree-file.ts';
 
 const remarks = ['Made by `rackwright platform render`, which writes it anew: change the rack file instead.'];
 
@@ -37,7 +37,7 @@ export function renderTree(spec: RackSpec): readonly TreeFile[] {
 
 /** The Kustomization that applies a layer from its folder in the tree. */
 export function kustomizationOf(layer: Layer, spec: RackSpec): KubeObject {
-  const { kind, pathOf } = inSource(spec);
+  const { kind, pathOf } = fluxSourcePaths(spec);
   return layerKustomization(layer, pathOf(`platform/${layer.id}`), kind);
 }
 
@@ -69,6 +69,6 @@ const patchOf = (namespace: NonNullable<Component['namespace']>) => ({
   patch: stringify({
     apiVersion: 'v1',
     kind: 'Namespace',
-    metadata: { name: namespace.name, ...namespaceMarks(namespace) },
+    metadata: { name: namespace.name, ...namespaceMetadata(namespace) },
   }),
 });

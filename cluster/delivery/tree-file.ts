@@ -9,13 +9,13 @@ export interface TreeFile {
 }
 
 /** Kustomize and Kubernetes parse YAML 1.1, where an unquoted `2024-04-01` is a timestamp and `no` is false. */
-const form = { compat: 'yaml-1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
+const yamlOptions = { compat: 'yaml-1.1', lineWidth: 0, aliasDuplicateObjects: false } as const;
 
 /** Renders objects as a YAML file, with the remarks as comment lines at the top. */
 export const treeFile = (path: string, remarks: readonly string[], objects: readonly object[]): TreeFile => ({
   path,
   text: `${remarks.map((line) => `# ${line}\n`).join('')}${objects
-    .map((object) => stringify(object, form))
+    .map((object) => stringify(object, yamlOptions))
     .join('---\n')}`,
 });
 
@@ -27,7 +27,10 @@ export const listOfResources = (resources: readonly string[]) => ({
 });
 
 /** Returns the kind of the Flux source, and a function that maps a folder of the tree to a Kustomization path. */
-export function inSource({ flux }: RackSpec): { readonly kind: string; readonly pathOf: (folder: string) => string } {
+export function fluxSourcePaths({ flux }: RackSpec): {
+  readonly kind: string;
+  readonly pathOf: (folder: string) => string;
+} {
   const { kind = 'GitRepository', path = './' } = flux.source ?? {};
   const root = fluxPath(path).replace(/\/$/, '');
   return { kind, pathOf: (folder) => `${root}/${folder}` };

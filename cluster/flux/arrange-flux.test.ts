@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { dig, digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { parseManifests } from '../kube/parse-manifests.ts';
-import { arrangeFlux } from './arrange-flux.ts';
+import { adaptFluxManifest } from './arrange-flux.ts';
 
 const file = new URL('../../simulator/flux-install.yaml', import.meta.url);
 const release = parseManifests(readFileSync(file, 'utf8'), 'flux-install.yaml');
 
 const none = (objects: readonly KubeObject[] = release) =>
-  arrangeFlux(objects, { cni: 'none', dnsDomain: 'rack.local' });
+  adaptFluxManifest(objects, { cni: 'none', dnsDomain: 'rack.local' });
 const ofKind = (objects: readonly KubeObject[], kind: string) => objects.filter((object) => object.kind === kind);
 const podOf = (objects: readonly KubeObject[]) => dig(ofKind(objects, 'Deployment')[0], 'spec', 'template', 'spec');
 const containersOf = (objects: readonly KubeObject[]) => digList(podOf(objects), 'containers');
@@ -45,10 +45,10 @@ const stranger = (ports: readonly object[]): KubeObject => ({
 
 describe('arrangeFlux with a CNI', () => {
   it('rewrites the DNS domain in arguments and leaves the rest', () => {
-    const same = JSON.stringify(arrangeFlux(release, { cni: 'flannel', dnsDomain: 'cluster.local' }));
+    const same = JSON.stringify(adaptFluxManifest(release, { cni: 'flannel', dnsDomain: 'cluster.local' }));
     // Lets the repository take over what `up` installed.
     expect(same.replace(',"--override-manager=rackwright"', '')).toBe(JSON.stringify(release));
-    const other = arrangeFlux(release, { cni: 'flannel', dnsDomain: 'rack.local' });
+    const other = adaptFluxManifest(release, { cni: 'flannel', dnsDomain: 'rack.local' });
     expect(JSON.stringify(other)).toBe(same.replaceAll('svc.cluster.local', 'svc.rack.local'));
   });
 });

@@ -5,7 +5,7 @@ import { hostPodName, hostPodOf } from './flux-host-pod.ts';
 import { fluxNamespace } from './flux-objects.ts';
 import { type PortPlan, planPorts, portRoles } from './flux-ports.ts';
 
-export interface FluxArrangement {
+export interface FluxManifestOptions {
   /** `none` means that Flux runs before the CNI, which it will install. */
   readonly cni: 'none' | 'flannel';
   readonly dnsDomain: string;
@@ -19,11 +19,11 @@ export interface FluxArrangement {
  * ServiceAccount that replaces theirs in every binding. Services of ports that now listen only on loopback are dropped.
  * NetworkPolicies are kept, but do not apply to a host-network pod. Fault `flux/manifest-unusable`.
  */
-export function arrangeFlux(
+export function adaptFluxManifest(
   objects: readonly KubeObject[],
-  { cni, dnsDomain, hasPlatform = false }: FluxArrangement,
+  { cni, dnsDomain, hasPlatform = false }: FluxManifestOptions,
 ): KubeObject[] {
-  const flags = [takingOver, ...(hasPlatform ? [mendingAtOnce] : [])];
+  const flags = [overrideManagerFlag, ...(hasPlatform ? [cancelHealthCheckFlag] : [])];
   const inDomain = objects.map((object) =>
     object.kind === 'Deployment' ? withKustomizeFlags(withDomain(object, dnsDomain), flags) : object,
   );
@@ -37,8 +37,9 @@ export function arrangeFlux(
     .filter((object) => !isController(object) && !isAccountOf(object, accounts))
     .flatMap((object): KubeObject[] => {
       if (object.kind === 'Namespace' && object.metadata.name === fluxNamespace) return [privileged(object)];
-      if (object.kind === 'ClusterRoleBinding' || object.kind === 'RoleBinding') return [rebound(object, accounts)];
-      if (object.kind === 'Service') return redirected(object, deployments, plan);
+      if (object.kind === 'ClusterRoleBinding' || object.kind === 'RoleBinding')
+        return [withSharedAccount(object, accounts)];
+      if (object.kind === 'Service') return retargetService(object, deployments, plan);
       return [object];
     });
   const hasQuota = others.some((object) => object.kind === 'ResourceQuota');
@@ -82,10 +83,10 @@ function withDomain(object: KubeObject, domain: string): KubeObject {
  * Makes the repository the only owner of objects that `up` applied first. Otherwise a field removed from the repository
  * would remain (kustomize-controller, `--override-manager`).
  */
-const takingOver = `--override-manager=${fieldManager}`;
+const overrideManagerFlag = `--override-manager=${fieldManager}`;
 
 /** Otherwise a revision that fixes a layer is not applied until the broken one has used up its ten-minute timeout. */
-const mendingAtOnce = '--feature-gates=CancelHealthCheckOnNewRevision=true';
+const cancelHealthCheckFlag = '--feature-gates=CancelHealthCheckOnNewRevision=true';
 
 function withKustomizeFlags(deployment: KubeObject, flags: readonly string[]): KubeObject {
   if (deployment.metadata.name !== 'kustomize-controller') return deployment;
@@ -106,7 +107,7 @@ function privileged(namespace: KubeObject): KubeObject {
 }
 
 /** Replaces the controllers' ServiceAccounts in a binding with the shared one. */
-function rebound(binding: KubeObject, accounts: ReadonlySet<string>): KubeObject {
+function withSharedAccount(binding: KubeObject, accounts: ReadonlySet<string>): KubeObject {
   const isReplaced = (subject: unknown) =>
     dig(subject, 'kind') === 'ServiceAccount' &&
     dig(subject, 'namespace') === fluxNamespace &&
@@ -121,7 +122,7 @@ function rebound(binding: KubeObject, accounts: ReadonlySet<string>): KubeObject
 }
 
 /** Points a controller's Service at the shared pod, keeping only exposed ports. Drops the Service if none remain. */
-function redirected(service: KubeObject, deployments: readonly FluxDeployment[], plan: PortPlan): KubeObject[] {
+function retargetService(service: KubeObject, deployments: readonly FluxDeployment[], plan: PortPlan): KubeObject[] {
   const selector = Object.entries((dig(service, 'spec', 'selector') ?? {}) as Record<string, string>);
   const target = deployments.find(({ spec }) => {
     const labels = spec.template.metadata?.labels ?? {};

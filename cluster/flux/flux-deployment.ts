@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { defineFault } from '../../core/fault.ts';
 import { type KubeObject, nameOf } from '../kube/kube-object.ts';
 
-/** Schemas for the Deployment fields that `arrangeFlux` changes. All other fields pass through. */
+/** Schemas for the Deployment fields that `adaptFluxManifest` changes. All other fields pass through. */
 const named = z.looseObject({ name: z.string() });
 const probe = z.looseObject({
   httpGet: z.looseObject({ port: z.union([z.string(), z.int()]), host: z.string().optional() }).optional(),

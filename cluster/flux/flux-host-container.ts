@@ -10,13 +10,13 @@ const kubePrism = { KUBERNETES_SERVICE_HOST: 'localhost', KUBERNETES_SERVICE_POR
  * A waiting Kustomization occupies a worker until it is ready or times out, so the default of 2 or 4 workers is too
  * few.
  */
-const lanes = ['--concurrent=10', '--requeue-dependency=5s'];
-const withLanes = ['source-controller', 'kustomize-controller', 'helm-controller'];
+const concurrencyFlags = ['--concurrent=10', '--requeue-dependency=5s'];
+const concurrentControllers = ['source-controller', 'kustomize-controller', 'helm-controller'];
 
 /** Looks up a controller's port in the pod; `undefined` if the release has no such controller or port. */
-type Directory = (controller: string, role: PortRole) => number | undefined;
+type PortLookup = (controller: string, role: PortRole) => number | undefined;
 
-export function directoryOf(deployments: readonly FluxDeployment[], plan: PortPlan): Directory {
+export function portLookup(deployments: readonly FluxDeployment[], plan: PortPlan): PortLookup {
   return (controller, role) =>
     deployments
       .find(({ metadata }) => metadata.name === controller)
@@ -29,7 +29,7 @@ export function hostContainer(
   container: FluxContainer,
   controller: string,
   own: readonly HostPort[],
-  portOf: Directory,
+  portOf: PortLookup,
 ): FluxContainer {
   const name = container.name === 'manager' ? controller : `${controller}-${container.name}`;
   const probed = (probe: FluxProbe | undefined) => (probe === undefined ? undefined : onHost(probe, own));
@@ -50,7 +50,7 @@ function argsOf(
   { args = [] }: FluxContainer,
   controller: string,
   own: readonly HostPort[],
-  portOf: Directory,
+  portOf: PortLookup,
 ): string[] {
   const { flag: eventsFlag } = portRoles.events;
   const eventsAt = portOf('notification-controller', 'events');
@@ -60,7 +60,7 @@ function argsOf(
       role === undefined ? [] : [`${portRoles[role].flag}=${portRoles[role].open ? '' : loopback}:${number}`],
     ),
     ...(isSender && eventsAt !== undefined ? [`${eventsFlag}=http://${loopback}:${eventsAt}/`] : []),
-    ...(withLanes.includes(controller) ? lanes : []),
+    ...(concurrentControllers.includes(controller) ? concurrencyFlags : []),
   ];
   const flags = [...ours.map(flagOf), eventsFlag];
   return [...args.filter((arg) => !flags.includes(flagOf(arg))), ...ours];
@@ -68,7 +68,7 @@ function argsOf(
 
 const flagOf = (arg: string) => arg.replace(/=.*$/s, '');
 
-function envOf(container: FluxContainer, name: string, portOf: Directory) {
+function envOf(container: FluxContainer, name: string, portOf: PortLookup) {
   const storageAt = (controller: string) => {
     const port = portOf(controller, 'storage');
     return port === undefined ? undefined : `${loopback}:${port}`;

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { FluxDeployment } from './flux-deployment.ts';
-import { directoryOf, hostContainer } from './flux-host-container.ts';
+import { hostContainer, portLookup } from './flux-host-container.ts';
 import { fluxNamespace } from './flux-objects.ts';
 import type { PortPlan } from './flux-ports.ts';
 
@@ -27,7 +27,7 @@ const tolerations = [
  */
 export function hostPodOf(deployments: readonly FluxDeployment[], plan: PortPlan): KubeObject {
   const pods = deployments.map(({ metadata, spec }) => ({ controller: metadata.name, pod: spec.template.spec }));
-  const portOf = directoryOf(deployments, plan);
+  const portOf = portLookup(deployments, plan);
   const rebuilt = (from: 'containers' | 'initContainers') =>
     pods.flatMap(({ controller, pod }) =>
       (pod[from] ?? []).map((one) => hostContainer(one, controller, plan.get(one) ?? [], portOf)),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
-import { problemsOf } from '../../test/catalog/definition-problems.ts';
+import { crdProblems } from '../../test/catalog/definition-problems.ts';
 import { fluxObjects } from './flux-objects.ts';
 
 const oci: FluxSource = {
@@ -25,13 +25,13 @@ describe('fluxObjects', () => {
     ['a git repository with a secret', { ...git, secret: 'flux-system' } satisfies FluxSource],
   ])('matches the Flux CRDs for %s', (_, source) => {
     const objects = fluxObjects(source);
-    expect(problemsOf(objects.source)).toEqual([]);
-    expect(problemsOf(objects.kustomization)).toEqual([]);
+    expect(crdProblems(objects.source)).toEqual([]);
+    expect(crdProblems(objects.kustomization)).toEqual([]);
   });
 
   it('detects a field that the Flux CRDs do not define', () => {
     const { source } = fluxObjects(oci);
-    expect(problemsOf({ ...source, spec: { ...(source['spec'] as object), tag: 'v1' } })).not.toEqual([]);
+    expect(crdProblems({ ...source, spec: { ...(source['spec'] as object), tag: 'v1' } })).not.toEqual([]);
   });
 
   it('uses the same names as flux bootstrap', () => {

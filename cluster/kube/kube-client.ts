@@ -2,7 +2,7 @@ import { Fault } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { dig, digList, type KubeObject, nameOf } from './kube-object.ts';
 import { pathOf, type Resource, rootOf, unknownResource } from './resource-path.ts';
-import { answerOfProgram, proxyTo, type ServicePath } from './service-proxy.ts';
+import { parseServiceResponse, proxyTo, type ServicePath } from './service-proxy.ts';
 import type { PodCommand } from './wire/exec-in-pod.ts';
 import { ownersIn } from './wire/kube-faults.ts';
 import { isSuccess, type KubeTransport, openTransport } from './wire/kube-transport.ts';
@@ -30,7 +30,7 @@ export interface KubeClient {
   applyFor(
     manager: string,
     object: KubeObject,
-    how: ApplyWish,
+    how: ApplyOptions,
     signal?: AbortSignal,
   ): Promise<{ readonly object: KubeObject } | { readonly owners: readonly string[] }>;
   /**
@@ -92,7 +92,7 @@ export interface KubeClient {
   close(): Promise<void>;
 }
 
-interface ApplyWish {
+interface ApplyOptions {
   readonly isDryRun?: true;
   readonly isForced?: true;
 }
@@ -117,7 +117,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
   const applyAs = async (
     manager: string,
     object: KubeObject,
-    { isDryRun, isForced }: ApplyWish,
+    { isDryRun, isForced }: ApplyOptions,
     signal?: AbortSignal,
   ): Promise<KubeObject> => {
     const { apiVersion, kind, metadata } = object;
@@ -243,7 +243,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
         body === undefined ? request : { ...request, contentType: 'application/json', body: JSON.stringify(body) },
         signal,
       );
-      return { isAccepted: isSuccess(reply.code), answer: answerOfProgram(reply, what) };
+      return { isAccepted: isSuccess(reply.code), answer: parseServiceResponse(reply, what) };
     },
 
     async readyz(signal) {

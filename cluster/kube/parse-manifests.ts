@@ -16,25 +16,25 @@ const notAManifest = defineFault<{ file: string; document: number; why: string }
  * `kube/not-a-manifest` gives the document and its position.
  */
 export function parseManifests(text: string, file: string): readonly KubeObject[] {
-  return readPlainly(text) ?? readWithPlaces(text, file);
+  return parseFast(text) ?? parseWithPositions(text, file);
 }
 
 /**
  * The fast path: three times as fast, but without positions. Returns `undefined` if an object is invalid, or if the
  * text has something that the two parsers could read differently: a directive, an alias or a custom tag.
  */
-function readPlainly(text: string): readonly KubeObject[] | undefined {
+function parseFast(text: string): readonly KubeObject[] | undefined {
   if (/^%/m.test(text)) return undefined;
   try {
     const values = loadAll(text, { schema: CORE_SCHEMA, maxAliases: 0 }).filter((value) => value !== null);
     const items = values.flatMap(itemsOf);
-    return items.every((item) => whatIsMissing(item) === undefined) ? (items as KubeObject[]) : undefined;
+    return items.every((item) => objectProblem(item) === undefined) ? (items as KubeObject[]) : undefined;
   } catch {
     return undefined;
   }
 }
 
-function readWithPlaces(text: string, file: string): readonly KubeObject[] {
+function parseWithPositions(text: string, file: string): readonly KubeObject[] {
   const objects: KubeObject[] = [];
   const documents = parseAllDocuments(text, { prettyErrors: false });
   documents.forEach((document, index) => {
@@ -50,8 +50,8 @@ function readWithPlaces(text: string, file: string): readonly KubeObject[] {
     }
     if (value === null) return;
     for (const item of itemsOf(value)) {
-      const lacks = whatIsMissing(item);
-      if (lacks !== undefined) throw refuse(lacks);
+      const problem = objectProblem(item);
+      if (problem !== undefined) throw refuse(problem);
       objects.push(item as KubeObject);
     }
   });
@@ -66,7 +66,7 @@ function itemsOf(value: unknown): readonly unknown[] {
 }
 
 /** Explains why a value is not an object that can be applied; `undefined` if it is one. */
-function whatIsMissing(value: unknown): string | undefined {
+function objectProblem(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'is not a Kubernetes object';
   const { apiVersion, kind, metadata } = value as Record<string, unknown>;
   if (typeof apiVersion !== 'string' || apiVersion === '') return 'has no apiVersion';

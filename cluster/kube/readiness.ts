@@ -35,29 +35,30 @@ export function readiness(object: KubeObject): Readiness {
     return isOfThisGeneration(object, found) ? found : undefined;
   };
   const has = (type: string) => digText(of(type), 'status') === 'True';
-  if (has('Stalled')) return { kind: 'stalled', reason: `${nameOf(object)}: ${says(of('Stalled'))}` };
+  if (has('Stalled')) return { kind: 'stalled', reason: `${nameOf(object)}: ${describeCondition(of('Stalled'))}` };
   // With both Ready and Reconciling set, Ready refers to an older state.
   if (isCurrent(object) && has('Ready') && !has('Reconciling')) return ready;
   // During a retry Ready is Unknown, and the last failure is the useful message.
   const isFailed = digText(of('Ready'), 'status') === 'False';
-  const telling = isFailed ? 'Ready' : (['FetchFailed', 'Reconciling'].find(has) ?? 'Ready');
-  const said = telling === 'Ready' && has('Ready') ? undefined : of(telling);
-  return waiting(object, said === undefined ? 'not observed by its controller yet' : says(said));
+  const relevantType = isFailed ? 'Ready' : (['FetchFailed', 'Reconciling'].find(has) ?? 'Ready');
+  const relevant = relevantType === 'Ready' && has('Ready') ? undefined : of(relevantType);
+  return waiting(object, relevant === undefined ? 'not observed by its controller yet' : describeCondition(relevant));
 }
 
 /** A Deployment is ready when every replica is updated and available (kstatus rules). */
 export function deploymentReadiness(deployment: KubeObject): Readiness {
   if (!isCurrent(deployment)) return waiting(deployment, 'not observed by its controller yet');
   const failed = condition(deployment, 'ReplicaFailure');
-  if (digText(failed, 'status') === 'True') return waiting(deployment, says(failed));
-  const wished = numberAt(deployment, 'spec', 'replicas') ?? 1;
+  if (digText(failed, 'status') === 'True') return waiting(deployment, describeCondition(failed));
+  const desired = numberAt(deployment, 'spec', 'replicas') ?? 1;
   const of = (name: string) => numberAt(deployment, 'status', name) ?? 0;
-  const progress = `${of('availableReplicas')} of ${wished} replicas available, ${of('updatedReplicas')} up to date`;
+  const progress = `${of('availableReplicas')} of ${desired} replicas available, ${of('updatedReplicas')} up to date`;
   const isComplete =
-    of('updatedReplicas') === wished && of('availableReplicas') === wished && of('replicas') === wished;
+    of('updatedReplicas') === desired && of('availableReplicas') === desired && of('replicas') === desired;
   if (isComplete && isTrue(deployment, 'Available')) return ready;
   const progressing = condition(deployment, 'Progressing');
-  if (digText(progressing, 'status') === 'False') return waiting(deployment, `${progress}; ${says(progressing)}`);
+  if (digText(progressing, 'status') === 'False')
+    return waiting(deployment, `${progress}; ${describeCondition(progressing)}`);
   return waiting(deployment, progress);
 }
 
@@ -69,18 +70,18 @@ export function daemonSetReadiness(daemonSet: KubeObject): Readiness {
   if (seen === undefined || seen < (daemonSet.metadata.generation ?? 0)) {
     return waiting(daemonSet, 'not observed by its controller yet');
   }
-  const wished = of('desiredNumberScheduled');
-  if (of('updatedNumberScheduled') >= wished && of('numberAvailable') >= wished) return ready;
+  const desired = of('desiredNumberScheduled');
+  if (of('updatedNumberScheduled') >= desired && of('numberAvailable') >= desired) return ready;
   return waiting(
     daemonSet,
-    `${of('numberAvailable')} of ${wished} pods available, ${of('updatedNumberScheduled')} up to date`,
+    `${of('numberAvailable')} of ${desired} pods available, ${of('updatedNumberScheduled')} up to date`,
   );
 }
 
 /** Evaluates the Ready condition of a Node. Without a CNI, the kubelet's message explains why it is NotReady. */
 export function nodeReadiness(node: KubeObject): Readiness {
   if (isTrue(node, 'Ready')) return ready;
-  return waiting(node, says(condition(node, 'Ready')));
+  return waiting(node, describeCondition(condition(node, 'Ready')));
 }
 
 /** The InternalIP addresses of a Node. */
@@ -121,7 +122,7 @@ function numberAt(object: unknown, ...path: string[]): number | undefined {
   return typeof found === 'number' ? found : undefined;
 }
 
-function says(one: unknown): string {
+function describeCondition(one: unknown): string {
   const reason = digText(one, 'reason');
   const message = digText(one, 'message')?.trim();
   const words = [reason, message].filter((word) => word !== undefined && word !== '');

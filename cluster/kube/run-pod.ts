@@ -11,17 +11,17 @@ const notRun = defineFault<{ pod: string; why: string }>('kube/pod-not-run', {
   remedy: () => 'Check that its node is Ready and can reach the image registry. Then run the same command again.',
 });
 
-export interface PodEnd {
+export interface PodResult {
   /** The container exited with code 0. */
   readonly isGood: boolean;
   readonly printed: string;
 }
 
-const lookAgain: Millis = seconds(1);
+const pollInterval: Millis = seconds(1);
 /** Includes the time to pull the image. */
-const startsWithin: Millis = minutes(5);
+const startTimeout: Millis = minutes(5);
 /** How long to wait for an earlier pod before reporting it. It may run for hours. */
-const isPatientFor: Millis = seconds(30);
+const previousPodTimeout: Millis = seconds(30);
 
 /**
  * Runs a single-container pod to completion and deletes it. First waits for an existing pod of the same name, which is
@@ -33,27 +33,27 @@ export async function runPod(
   pod: KubeObject,
   clock: Pick<Clock, 'sleep' | 'monotonic'>,
   signal?: AbortSignal,
-): Promise<PodEnd> {
+): Promise<PodResult> {
   const { name, namespace = 'default' } = pod.metadata;
-  const look = () => kube.get('v1', 'Pod', name, namespace, signal);
+  const getPod = () => kube.get('v1', 'Pod', name, namespace, signal);
   const remove = () => kube.delete('v1', 'Pod', name, namespace, signal);
-  const begun = clock.monotonic();
+  const startedAt = clock.monotonic();
   const waitFor = async (limit: Millis, what: string) => {
-    if (clock.monotonic() - begun >= limit)
+    if (clock.monotonic() - startedAt >= limit)
       throw notRun({ pod: nameOf(pod), why: `${what} for ${renderDuration(limit)}` });
-    await clock.sleep(lookAgain, signal);
+    await clock.sleep(pollInterval, signal);
   };
-  for (let old = await look(); old !== undefined; old = await look()) {
-    const isLeaving = old.metadata['deletionTimestamp'] !== undefined;
-    if (!isLeaving && (hasEnded(old) || whyStuck(old) !== undefined)) await remove();
-    else await waitFor(isPatientFor, 'an earlier pod has been running');
+  for (let old = await getPod(); old !== undefined; old = await getPod()) {
+    const isTerminating = old.metadata['deletionTimestamp'] !== undefined;
+    if (!isTerminating && (hasEnded(old) || failureReason(old) !== undefined)) await remove();
+    else await waitFor(previousPodTimeout, 'an earlier pod has been running');
   }
 
   const { uid } = (await kube.apply(pod, signal)).metadata;
   for (;;) {
-    const now = await look();
+    const now = await getPod();
     if (now?.metadata.uid !== uid || now === undefined) throw notRun({ pod: nameOf(pod), why: 'it was deleted' });
-    const why = whyStuck(now);
+    const why = failureReason(now);
     if (why !== undefined) {
       await remove();
       throw notRun({ pod: nameOf(pod), why });
@@ -64,7 +64,7 @@ export async function runPod(
       return { isGood: phaseOf(now) === 'Succeeded', printed };
     }
     const runsFor = Number(dig(pod, 'spec', 'activeDeadlineSeconds') ?? 600);
-    const limit = phaseOf(now) === 'Running' ? seconds(runsFor + 60) : startsWithin;
+    const limit = phaseOf(now) === 'Running' ? seconds(runsFor + 60) : startTimeout;
     await waitFor(limit, `it has been ${phaseOf(now) ?? 'Pending'}`);
   }
 }
@@ -74,7 +74,7 @@ const phaseOf = (pod: KubeObject) => digText(pod, 'status', 'phase');
 const hasEnded = (pod: KubeObject) => ['Succeeded', 'Failed'].includes(phaseOf(pod) ?? '');
 
 /** Explains why the container cannot start or was terminated externally; `undefined` if neither is the case. */
-function whyStuck(pod: KubeObject): string | undefined {
+function failureReason(pod: KubeObject): string | undefined {
   const [state] = digList(pod, 'status', 'containerStatuses').map((one) => dig(one, 'state'));
   const why = (at: unknown) => [digText(at, 'reason'), digText(at, 'message')].filter(Boolean).join(': ');
   // The kubelet reports these reasons while it keeps retrying.

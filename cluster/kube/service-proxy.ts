@@ -1,6 +1,6 @@
 import { dig } from './kube-object.ts';
 import { pathOf, unknownResource } from './resource-path.ts';
-import { faultOfAnswer } from './wire/kube-faults.ts';
+import { faultFromResponse } from './wire/kube-faults.ts';
 import { isSuccess, type KubeReply } from './wire/kube-transport.ts';
 
 /** An HTTP path on a Service. */
@@ -20,7 +20,7 @@ export function proxyTo({ name, namespace, port, path }: ServicePath): string {
  * Parses the response of a proxied Service. A `Status` comes from the API server, which could not reach the Service; a
  * non-JSON body comes from an intermediary. Both are thrown as faults.
  */
-export function answerOfProgram({ code, body }: KubeReply, what: string): unknown {
+export function parseServiceResponse({ code, body }: KubeReply, what: string): unknown {
   let answer: unknown;
   try {
     answer = JSON.parse(body);
@@ -28,5 +28,5 @@ export function answerOfProgram({ code, body }: KubeReply, what: string): unknow
     answer = { kind: 'Status', message: body.slice(0, 200) };
   }
   if (dig(answer, 'kind') !== 'Status') return answer;
-  throw faultOfAnswer({ server: 'the cluster', what, isSecret: false }, isSuccess(code) ? 502 : code, answer);
+  throw faultFromResponse({ server: 'the cluster', what, isSecret: false }, isSuccess(code) ? 502 : code, answer);
 }

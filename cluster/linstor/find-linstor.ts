@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { defineFault } from '../../core/fault.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
-import type { LinstorOrder } from './linstor-orders.ts';
-import { throughController, wantsCertificates } from './tls/through-controller.ts';
+import type { LinstorRequest } from './linstor-orders.ts';
+import { requiresTls, throughController } from './tls/through-controller.ts';
 
 /** The REST API of the LINSTOR controller, reached through the Kubernetes API. */
 export interface Linstor {
@@ -13,7 +13,7 @@ export interface Linstor {
    * Sends a change, which can take a minute on slow machines. Fault `kube/linstor-refused`. Success proves nothing:
    * verify with a read.
    */
-  send(order: LinstorOrder): Promise<void>;
+  send(order: LinstorRequest): Promise<void>;
   /**
    * Moves the replicas of a node to other nodes and returns the warnings. A volume that cannot be placed is only a
    * warning in a 200 response.
@@ -29,7 +29,7 @@ export interface Linstor {
 /** The Service of the REST API. The Piraeus operator uses this name in whichever namespace it runs. */
 const controller = { name: 'linstor-controller', port: 3370 };
 
-const creating: Millis = minutes(4);
+const changeTimeout: Millis = minutes(4);
 
 const unreadable = defineFault<{ path: string; why: string }>('kube/linstor-unreadable', {
   kind: 'environment',
@@ -63,24 +63,25 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
   const service = services.find(({ metadata }) => metadata.name === controller.name);
   if (service === undefined) return undefined;
   const { namespace = 'default' } = service.metadata;
-  const way = wantsCertificates(service) ? throughController(kube) : kube;
-  const read = <Schema extends z.ZodType>(path: string, schema: Schema, said: unknown): z.infer<Schema> => {
-    const answer = schema.safeParse(said);
+  const transport = requiresTls(service) ? throughController(kube) : kube;
+  const read = <Schema extends z.ZodType>(path: string, schema: Schema, response: unknown): z.infer<Schema> => {
+    const answer = schema.safeParse(response);
     if (answer.success) return answer.data;
     const [issue] = answer.error.issues;
     throw unreadable({ path, why: `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'unexpected format'}` });
   };
-  const order = async (method: LinstorOrder['method'], path: string, body?: object) => {
-    const request = { method, body, deadline: creating };
-    const { isAccepted, answer } = await way.sendToService({ ...controller, namespace, path }, request, signal);
-    const said = read(path, calls, answer);
-    const errors = said.filter(({ ret_code }) => isError(ret_code));
+  const order = async (method: LinstorRequest['method'], path: string, body?: object) => {
+    const request = { method, body, deadline: changeTimeout };
+    const { isAccepted, answer } = await transport.sendToService({ ...controller, namespace, path }, request, signal);
+    const response = read(path, calls, answer);
+    const errors = response.filter(({ ret_code }) => isError(ret_code));
     if (!isAccepted || errors.length > 0)
-      throw refused({ path, why: (errors[0] ? errors : said).map(wordsOf).join('; ') });
-    return said.filter(({ ret_code }) => ret_code < 0).map(wordsOf);
+      throw refused({ path, why: (errors[0] ? errors : response).map(describeResult).join('; ') });
+    return response.filter(({ ret_code }) => ret_code < 0).map(describeResult);
   };
   return {
-    ask: async (path, schema) => read(path, schema, await way.askService({ ...controller, namespace, path }, signal)),
+    ask: async (path, schema) =>
+      read(path, schema, await transport.askService({ ...controller, namespace, path }, signal)),
     send: async ({ method, path, body }) => {
       await order(method, path, body);
     },
@@ -92,7 +93,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
 }
 
 /** Sends one request if the cluster has LINSTOR. Throws the faults of `Linstor.send`. */
-export async function tellLinstor(kube: KubeClient, order: LinstorOrder, signal?: AbortSignal): Promise<void> {
+export async function sendToLinstor(kube: KubeClient, order: LinstorRequest, signal?: AbortSignal): Promise<void> {
   await (await findLinstor(kube, signal))?.send(order);
 }
 
@@ -103,7 +104,7 @@ export async function tellLinstor(kube: KubeClient, order: LinstorOrder, signal?
 const isError = (code: number) => code < 0 && code >= -(2 ** 62);
 
 /** Formats a result, including the error output of the external program, which is the most useful part. */
-function wordsOf({ message, details = '', error_report_ids: reports }: z.infer<typeof calls>[number]): string {
+function describeResult({ message, details = '', error_report_ids: reports }: z.infer<typeof calls>[number]): string {
   const [, last = ''] = /Error message:\s*([^]*)/.exec(details) ?? [];
   const words = [message, last.replaceAll(/\s+/g, ' ').trim()].filter(Boolean).join(': ');
   return words === '' ? `see linstor error-reports show ${reports.join(' ')}` : words;

@@ -1,4 +1,4 @@
-import { usualPool } from '../../core/rack-spec/keys/storage.ts';
+import { defaultPool } from '../../core/rack-spec/keys/storage.ts';
 import { forPool } from '../../core/rack-spec/pools-of.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { dig, digList, digText } from '../kube/kube-object.ts';
@@ -12,7 +12,7 @@ export interface VolumeClass {
   /** The number of nodes that need the pool before LINSTOR creates a volume. */
   readonly copies: number;
   /** Nodes without a replica can also access its volumes. */
-  readonly isSeenEverywhere: boolean;
+  readonly allowsRemoteAccess: boolean;
   /** The driver image. Every node with a pool already has it, so the volume test pulls nothing. */
   readonly image: string;
 }
@@ -32,7 +32,7 @@ export async function findVolumeClass(
   const ours = classes.filter(
     (one) =>
       digText(one, 'provisioner') === driver &&
-      (digText(one, 'parameters', `${driver}/storagePool`) ?? usualPool) === pool,
+      (digText(one, 'parameters', `${driver}/storagePool`) ?? defaultPool) === pool,
   );
   const chosen = ours.find(({ metadata }) => metadata.name === forPool('replicated', pool)) ?? ours[0];
   const controller = deployments.find(({ metadata }) => metadata.name === 'linstor-controller');
@@ -43,6 +43,6 @@ export async function findVolumeClass(
   return {
     ...{ name: chosen.metadata.name, image },
     copies: Number(parameter('autoPlace') ?? parameter('placementCount') ?? 1),
-    isSeenEverywhere: parameter('allowRemoteVolumeAccess') !== 'false',
+    allowsRemoteAccess: parameter('allowRemoteVolumeAccess') !== 'false',
   };
 }

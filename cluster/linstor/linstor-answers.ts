@@ -4,9 +4,9 @@ import { z } from 'zod';
 
 const flags = z.array(z.string()).default([]);
 
-export const nodesAnswer = z.array(z.object({ name: z.string(), connection_status: z.string().optional(), flags }));
+export const nodesResponse = z.array(z.object({ name: z.string(), connection_status: z.string().optional(), flags }));
 
-export const poolsAnswer = z.array(
+export const poolsResponse = z.array(
   z.object({
     storage_pool_name: z.string(),
     node_name: z.string(),
@@ -40,9 +40,9 @@ const layer = z.object({
     return z.array(layer).optional();
   },
 });
-export type LayerAnswer = z.infer<typeof layer>;
+export type LayerResponse = z.infer<typeof layer>;
 
-export const resourcesAnswer = z.array(
+export const resourcesResponse = z.array(
   z.object({
     name: z.string(),
     node_name: z.string(),

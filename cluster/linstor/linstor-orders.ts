@@ -1,7 +1,7 @@
 import type { PoolKind } from '../../core/rack-spec/keys/storage.ts';
 import { groupOf, type PoolSpec } from '../../core/rack-spec/pools-of.ts';
 
-export interface LinstorOrder {
+export interface LinstorRequest {
   readonly method: 'POST' | 'PUT' | 'DELETE';
   readonly path: string;
   readonly body?: object;
@@ -13,10 +13,10 @@ export const providers: Readonly<Record<PoolKind, string>> = { 'lvm-thin': 'LVM_
 /** The name of a node's replication interface, and of the path between two such interfaces. */
 export const replication = 'replication';
 
-const partOf = (resource: string, node: string) => `/v1/resource-definitions/${resource}/resources/${node}`;
+const replicaPath = (resource: string, node: string) => `/v1/resource-definitions/${resource}/resources/${node}`;
 
 /** Builds LINSTOR REST requests that make changes. test/interop compares them with those of the official client. */
-export const linstorOrders = {
+export const linstorRequests = {
   /**
    * LVM refuses a non-empty disk. ZFS is forced and overwrites whatever is at `paths`, which are passed unchanged to
    * `zpool create`.
@@ -42,16 +42,16 @@ export const linstorOrders = {
     },
   }),
   /** Refused while the pool has a volume or snapshot. Does not touch the disks. */
-  forgetPool: (node: string, pool: string) => ({ method: 'DELETE', path: `/v1/nodes/${node}/storage-pools/${pool}` }),
+  deletePool: (node: string, pool: string) => ({ method: 'DELETE', path: `/v1/nodes/${node}/storage-pools/${pool}` }),
   /** Deletes the data on this node. Its pods continue on the other replicas. */
-  dropCopy: (resource: string, node: string) => ({
+  makeDiskless: (resource: string, node: string) => ({
     method: 'PUT',
-    path: `${partOf(resource, node)}/toggle-disk/diskless`,
+    path: `${replicaPath(resource, node)}/toggle-disk/diskless`,
   }),
   /** Converts a diskless replica to diskful. `autoplace` does not consider such a node available. */
   fillPart: (resource: string, node: string, pool: string) => ({
     method: 'PUT',
-    path: `${partOf(resource, node)}/toggle-disk/diskful/${pool}`,
+    path: `${replicaPath(resource, node)}/toggle-disk/diskful/${pool}`,
   }),
   addCopy: (resource: string, node: string, pool: string) => ({
     method: 'POST',
@@ -59,9 +59,9 @@ export const linstorOrders = {
     body: [{ resource: { node_name: node, props: { StorPoolName: pool } } }],
   }),
   /** After a disk error, LINSTOR keeps a replica detached until this property is removed. */
-  attachCopy: (resource: string, node: string) => ({
+  reattachReplica: (resource: string, node: string) => ({
     method: 'PUT',
-    path: partOf(resource, node),
+    path: replicaPath(resource, node),
     body: { delete_props: ['DrbdOptions/SkipDisk'] },
   }),
   addAddress: (node: string, address: string) => ({
@@ -76,4 +76,4 @@ export const linstorOrders = {
       override_props: Object.fromEntries([one, other].map((node) => [`Paths/${replication}/${node}`, replication])),
     },
   }),
-} satisfies Record<string, (...given: never[]) => LinstorOrder>;
+} satisfies Record<string, (...given: never[]) => LinstorRequest>;

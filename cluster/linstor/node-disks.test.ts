@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { RecordedLinstor } from '../../test/fakes/recorded-linstor.ts';
-import { tellLinstor } from './find-linstor.ts';
-import { linstorOrders } from './linstor-orders.ts';
+import { sendToLinstor } from './find-linstor.ts';
+import { linstorRequests } from './linstor-orders.ts';
 import { readNodeDisks } from './node-disks.ts';
 
-const pool = linstorOrders.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/vdb']);
+const pool = linstorRequests.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/vdb']);
 
 describe('LINSTOR', () => {
   it('creates a pool that LINSTOR then lists, as in the recording', async () => {
     const { client } = new RecordedLinstor();
     expect(await readNodeDisks(client, 'n1')).toMatchObject({ free: [{ path: '/dev/vdb', sizeBytes: 2 ** 31 }] });
-    await tellLinstor(client, pool);
+    await sendToLinstor(client, pool);
     const after = await readNodeDisks(client, 'n1');
     expect(after?.free).toEqual([]);
     expect(after?.pools.find(({ node }) => node === 'n1')).toMatchObject({ name: 'data', problems: [] });
@@ -27,7 +27,7 @@ describe('LINSTOR', () => {
     ['old-lvm', /volume group "oldvg" without -ff/],
     ['ext4', /WARNING: ext4 signature detected/],
   ] as const)('reports the LVM error for a disk with %s', async (disk, words) => {
-    await expect(tellLinstor(new RecordedLinstor(disk).client, pool)).rejects.toMatchObject({
+    await expect(sendToLinstor(new RecordedLinstor(disk).client, pool)).rejects.toMatchObject({
       code: 'kube/linstor-refused',
       message: expect.stringMatching(words) as string,
     });

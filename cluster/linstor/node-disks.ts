@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { findLinstor } from './find-linstor.ts';
-import { nodesAnswer, poolsAnswer } from './linstor-answers.ts';
+import { nodesResponse, poolsResponse } from './linstor-answers.ts';
 import { type StorageReading, storageReading } from './storage-reading.ts';
 
 /** A disk that the node's satellite reports as empty. */
@@ -17,7 +17,7 @@ export interface NodeDisks extends Pick<StorageReading, 'nodes' | 'pools'> {
   readonly free: readonly FreeDisk[];
 }
 
-const freeAnswer = z.array(z.object({ device: z.string(), size: z.int(), serial: z.string().optional() }));
+const freeDisksResponse = z.array(z.object({ device: z.string(), size: z.int(), serial: z.string().optional() }));
 
 /**
  * Reads the pools and a node's free disks; `undefined` if the cluster has no LINSTOR. Throws the faults of
@@ -31,13 +31,13 @@ export async function readNodeDisks(
   const linstor = await findLinstor(kube, signal);
   if (linstor === undefined) return undefined;
   const { nodes, pools } = storageReading({
-    nodes: await linstor.ask('/v1/nodes', nodesAnswer),
-    pools: await linstor.ask('/v1/view/storage-pools', poolsAnswer),
+    nodes: await linstor.ask('/v1/nodes', nodesResponse),
+    pools: await linstor.ask('/v1/view/storage-pools', poolsResponse),
     resources: [],
   });
   const isOnline = nodes.some(({ name, connection }) => name === node && connection === 'ONLINE');
   if (!isOnline) return { nodes, pools, free: [] };
-  const free = await linstor.ask(`/v1/physical-storage/${node}`, freeAnswer);
+  const free = await linstor.ask(`/v1/physical-storage/${node}`, freeDisksResponse);
   return {
     nodes,
     pools,

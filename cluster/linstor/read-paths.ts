@@ -7,7 +7,7 @@ export interface ReplicationPaths {
   /** Replication addresses by node name. */
   readonly addresses: ReadonlyMap<string, string>;
   /** Whether two nodes replicate over those addresses. */
-  readonly areJoined: (one: string, other: string) => boolean;
+  readonly hasPath: (one: string, other: string) => boolean;
 }
 
 const nodes = z.array(
@@ -37,5 +37,5 @@ export async function readPaths(kube: KubeClient, signal?: AbortSignal): Promise
   const addresses = known.flatMap(({ name, net_interfaces }) =>
     net_interfaces.filter((one) => one.name === replication).map(({ address }) => [name, address] as const),
   );
-  return { addresses: new Map(addresses), areJoined: (one, other) => joined.has(`${one} ${other}`) };
+  return { addresses: new Map(addresses), hasPath: (one, other) => joined.has(`${one} ${other}`) };
 }

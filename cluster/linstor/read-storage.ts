@@ -1,6 +1,6 @@
 import type { KubeClient } from '../kube/kube-client.ts';
 import { findLinstor } from './find-linstor.ts';
-import { nodesAnswer, poolsAnswer, resourcesAnswer } from './linstor-answers.ts';
+import { nodesResponse, poolsResponse, resourcesResponse } from './linstor-answers.ts';
 import { type StorageReading, storageReading } from './storage-reading.ts';
 
 /**
@@ -12,9 +12,9 @@ export async function readStorage(kube: KubeClient, signal?: AbortSignal): Promi
   if (linstor === undefined) return undefined;
   // Never use `cached=true`, which returns stale state.
   const [nodes, pools, resources] = await Promise.all([
-    linstor.ask('/v1/nodes', nodesAnswer),
-    linstor.ask('/v1/view/storage-pools', poolsAnswer),
-    linstor.ask('/v1/view/resources', resourcesAnswer),
+    linstor.ask('/v1/nodes', nodesResponse),
+    linstor.ask('/v1/view/storage-pools', poolsResponse),
+    linstor.ask('/v1/view/resources', resourcesResponse),
   ]);
   return storageReading({ nodes, pools, resources });
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { findLinstor } from './find-linstor.ts';
 
-export interface WishedCopies {
+export interface DesiredReplicas {
   readonly count: number;
   /** The failure domain of each node that has one. Set if replicas must be in different domains. */
   readonly zones?: ReadonlyMap<string, string>;
@@ -23,27 +23,27 @@ const groups = z.array(
  * Reads the desired replica count of each volume, by name. Omits manually placed volumes. Throws the faults of
  * `readStorage`.
  */
-export async function readWishedCopies(
+export async function readDesiredReplicas(
   kube: KubeClient,
   signal?: AbortSignal,
-): Promise<ReadonlyMap<string, WishedCopies>> {
-  const wished = new Map<string, WishedCopies>();
+): Promise<ReadonlyMap<string, DesiredReplicas>> {
+  const desired = new Map<string, DesiredReplicas>();
   const linstor = await findLinstor(kube, signal);
-  if (linstor === undefined) return wished;
+  if (linstor === undefined) return desired;
   const zones = new Map(
     (await linstor.ask('/v1/nodes', nodes)).flatMap(({ name, props }) =>
       props[zone] === undefined ? [] : [[name, props[zone]] as const],
     ),
   );
-  const ordered = (await linstor.ask('/v1/resource-groups', groups)).filter(({ name }) => name !== 'DfltRscGrp');
+  const resourceGroups = (await linstor.ask('/v1/resource-groups', groups)).filter(({ name }) => name !== 'DfltRscGrp');
   for (const { name, resource_group_name: group } of await linstor.ask('/v1/resource-definitions', definitions)) {
-    const filter = ordered.find((one) => one.name === group)?.select_filter;
+    const filter = resourceGroups.find((one) => one.name === group)?.select_filter;
     if (filter?.place_count === undefined) continue;
     const rules = Object.entries(filter).filter(
       ([key, rule]) => /replicas_on|not_place_with|node_name_list/.test(key) && Object.keys(rule ?? {}).length > 0,
     );
     const isApart = JSON.stringify(rules) === JSON.stringify([['replicas_on_different', [zone]]]);
-    wished.set(name, { count: filter.place_count, hasRules: rules.length > 0 && !isApart, ...(isApart && { zones }) });
+    desired.set(name, { count: filter.place_count, hasRules: rules.length > 0 && !isApart, ...(isApart && { zones }) });
   }
-  return wished;
+  return desired;
 }

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { Replica } from '../../core/storage/replica.ts';
-import type { LayerAnswer, nodesAnswer, poolsAnswer, resourcesAnswer } from './linstor-answers.ts';
+import type { LayerResponse, nodesResponse, poolsResponse, resourcesResponse } from './linstor-answers.ts';
 
 export interface StorageNode {
   readonly name: string;
@@ -31,20 +31,20 @@ export interface StorageReading {
   readonly replicas: readonly Replica[];
 }
 
-export interface LinstorAnswers {
-  readonly nodes: z.infer<typeof nodesAnswer>;
-  readonly pools: z.infer<typeof poolsAnswer>;
-  readonly resources: z.infer<typeof resourcesAnswer>;
+export interface LinstorResponses {
+  readonly nodes: z.infer<typeof nodesResponse>;
+  readonly pools: z.infer<typeof poolsResponse>;
+  readonly resources: z.infer<typeof resourcesResponse>;
 }
 
 /** Converts LINSTOR responses to a reading. Omitted states stay omitted, so that unknown is never taken as healthy. */
-export const storageReading = ({ nodes, pools, resources }: LinstorAnswers): StorageReading => ({
+export const storageReading = ({ nodes, pools, resources }: LinstorResponses): StorageReading => ({
   nodes: nodes.map(({ name, connection_status: connection = 'UNKNOWN', flags }) => ({ name, connection, flags })),
   pools: pools.filter(({ provider_kind }) => provider_kind !== 'DISKLESS').map(poolOf),
   replicas: resources.map(replicaOf),
 });
 
-const poolOf = (pool: LinstorAnswers['pools'][number]): StoragePool => ({
+const poolOf = (pool: LinstorResponses['pools'][number]): StoragePool => ({
   name: pool.storage_pool_name,
   node: pool.node_name,
   kind: pool.provider_kind,
@@ -55,7 +55,7 @@ const poolOf = (pool: LinstorAnswers['pools'][number]): StoragePool => ({
   problems: pool.reports.map(({ message }) => message ?? 'LINSTOR reports an error without a message'),
 });
 
-function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAnswers['resources'][number]): Replica {
+function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorResponses['resources'][number]): Replica {
   const drbd = layersOf(layer_object).find(({ type }) => type === 'DRBD');
   const minors = (drbd?.drbd?.drbd_volumes ?? []).map((one) => one.drbd_volume_definition?.minor_number);
   return {
@@ -67,7 +67,7 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAns
     ...(drbd?.drbd?.promotion_score === 0 && { isUnusable: true }),
     minors: minors.filter((minor) => minor !== undefined),
     sizeBytes: bytesOf(drbd?.drbd?.drbd_volumes[0]?.usable_size_kib),
-    connections: mapWords(drbd?.drbd?.connections ?? {}, ({ connected, message = 'not connected' }) =>
+    connections: mapStates(drbd?.drbd?.connections ?? {}, ({ connected, message = 'not connected' }) =>
       connected ? 'Connected' : message,
     ),
     volumes: volumes.map(({ volume_number: number, state, storage_pool_name, allocated_size_kib }) => ({
@@ -75,7 +75,7 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAns
       pool: storage_pool_name,
       allocatedBytes: bytesOf(allocated_size_kib),
       ...(state?.disk_state === undefined ? {} : { diskState: state.disk_state }),
-      replication: mapWords(state?.replication_states ?? {}, ({ replication_state = 'unknown' }) => replication_state),
+      replication: mapStates(state?.replication_states ?? {}, ({ replication_state = 'unknown' }) => replication_state),
     })),
   };
 }
@@ -83,7 +83,10 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorAns
 /** LINSTOR reports an unknown size as -1. */
 const bytesOf = (kib = -1) => (kib < 0 ? undefined : kib * 1024);
 
-const layersOf = (layer: LayerAnswer): readonly LayerAnswer[] => [layer, ...(layer.children ?? []).flatMap(layersOf)];
+const layersOf = (layer: LayerResponse): readonly LayerResponse[] => [
+  layer,
+  ...(layer.children ?? []).flatMap(layersOf),
+];
 
-const mapWords = <T>(record: Readonly<Record<string, T>>, word: (value: T) => string) =>
+const mapStates = <T>(record: Readonly<Record<string, T>>, word: (value: T) => string) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, word(value)]));

@@ -3,7 +3,7 @@ import { unquoted } from './chart/template-text.ts';
 
 type Protocol = 'TCP' | 'UDP';
 
-interface Opened {
+interface ExposedPods {
   readonly name: string;
   readonly namespace: string;
   /** Labels of the backend pods. */
@@ -13,7 +13,7 @@ interface Opened {
 }
 
 /** Opens one port of some tenant pods to the world, which the tenant policy otherwise denies. */
-export const openToWorld = ({ name, namespace, pods, port, protocols }: Opened): KubeObject => ({
+export const openToWorld = ({ name, namespace, pods, port, protocols }: ExposedPods): KubeObject => ({
   apiVersion: 'cilium.io/v2',
   kind: 'CiliumNetworkPolicy',
   metadata: { name, namespace },
@@ -30,7 +30,7 @@ export const openToWorld = ({ name, namespace, pods, port, protocols }: Opened):
 });
 
 /** A LoadBalancer Service and policy that expose some pods on `outsidePort`. */
-export const outsideAddress = (opened: Opened, outsidePort = opened.port): readonly KubeObject[] => [
+export const exposeWithLoadBalancer = (opened: ExposedPods, outsidePort = opened.port): readonly KubeObject[] => [
   {
     apiVersion: 'v1',
     kind: 'Service',
@@ -50,5 +50,10 @@ export const outsideAddress = (opened: Opened, outsidePort = opened.port): reado
 ];
 
 /** Says how to find that address, as a phrase that follows "Reached". */
-export const atOutsideAddress = ({ name, namespace }: { readonly name: string; readonly namespace: string }): string =>
-  `at the EXTERNAL-IP that \`kubectl -n ${namespace} get service ${name}\` tells`;
+export const describeExternalAddress = ({
+  name,
+  namespace,
+}: {
+  readonly name: string;
+  readonly namespace: string;
+}): string => `at the EXTERNAL-IP that \`kubectl -n ${namespace} get service ${name}\` tells`;

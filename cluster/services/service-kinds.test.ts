@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
-import { problemsOf } from '../../test/catalog/definition-problems.ts';
-import { everyOrder, everyTemplate } from '../../test/catalog/every-order.ts';
+import { crdProblems } from '../../test/catalog/definition-problems.ts';
+import { allServiceObjects, allTemplateObjects } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, digText, type KubeObject } from '../kube/kube-object.ts';
@@ -14,12 +14,12 @@ const of = (objects: readonly KubeObject[], kind: string) => objects.filter((one
 const builtIn = /^(v1|apps\/v1|policy\/v1|rbac\.authorization\.k8s\.io\/v1)$/;
 
 describe.each([1, 2, 3, 5])('on %i nodes each service', (nodes) => {
-  const objects = everyOrder(rackWith(everything, nodes));
+  const objects = allServiceObjects(rackWith(everything, nodes));
 
   it('renders objects that match their CRDs', () => {
     const refused = objects
       .filter(({ apiVersion }) => !builtIn.test(apiVersion))
-      .flatMap((one) => (problemsOf(one) ?? ['has no CRD']).map((problem) => `${one.kind} ${problem}`));
+      .flatMap((one) => (crdProblems(one) ?? ['has no CRD']).map((problem) => `${one.kind} ${problem}`));
     expect(refused).toEqual([]);
     expect(of(objects, 'Kustomization')).toHaveLength(
       serviceKinds.length + serviceKinds.filter(({ first }) => first).length + 2,
@@ -28,7 +28,7 @@ describe.each([1, 2, 3, 5])('on %i nodes each service', (nodes) => {
 });
 
 describe('a service', () => {
-  const objects = everyOrder(rackWith(everything));
+  const objects = allServiceObjects(rackWith(everything));
 
   it('depends on its tenant and required components, and only on layers that exist', () => {
     const names = new Set(of(objects, 'Kustomization').map(({ metadata }) => metadata.name));
@@ -44,7 +44,7 @@ describe('a service', () => {
   });
 
   it('sets only values that its third-party chart defines', () => {
-    const made = everyTemplate(rackWith(everything));
+    const made = allTemplateObjects(rackWith(everything));
     const paths = of(made, 'HelmRelease').flatMap((release) => {
       const source = made[made.indexOf(release) - 1];
       const chart = digText(source, 'spec', 'chart') ?? '';

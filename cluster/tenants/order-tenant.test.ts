@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { everyTemplate } from '../../test/catalog/every-order.ts';
+import { allTemplateObjects } from '../../test/catalog/every-order.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
-import { orderTenant } from './order-tenant.ts';
+import { renderTenant } from './order-tenant.ts';
 
 interface Selector {
   readonly matchLabels?: Readonly<Record<string, string>>;
@@ -17,7 +17,7 @@ const rack = rackWith({});
 function tenant(path: string) {
   const [name = '', ...around] = path.split('-').toReversed();
   const parent = around.toReversed().join('-');
-  const { files } = orderTenant({ name, cpu: '8', memory: '32Gi', ...(parent === '' ? {} : { parent }) }, rack);
+  const { files } = renderTenant({ name, cpu: '8', memory: '32Gi', ...(parent === '' ? {} : { parent }) }, rack);
   const text = files.find((file) => file.path.endsWith('/objects.yaml'))?.text ?? '';
   const objects = parseAllDocuments(text).map((one) => one.toJS() as KubeObject);
   const find = (kind: string) => objects.find((one) => one.kind === kind);
@@ -69,7 +69,7 @@ describe('a tenant', () => {
     const [first, ...others] = rack.machines;
     const bmc = { address: '10.9.0.1', through: 'redfish' as const };
     const machines = first === undefined ? [] : [{ ...first, bmc }, ...others];
-    const { files } = orderTenant({ name: 'shop', cpu: '1', memory: '1Gi' }, { ...rack, machines });
+    const { files } = renderTenant({ name: 'shop', cpu: '1', memory: '1Gi' }, { ...rack, machines });
     const text = files.map((file) => file.text).join('');
     expect(text).toMatch(/except:\n +- 10\.0\.0\.0\/24\n +- 10\.9\.0\.1\/32\n/);
     const toMachines = digList(tenant('shop').policy, 'spec', 'egress').find((rule) => dig(rule, 'toEntities'));
@@ -80,7 +80,7 @@ describe('a tenant', () => {
   });
 
   it('lets its users view all objects of its services', () => {
-    const ordered = everyTemplate(rackWith({ with: catalog.map(({ id }) => id) }));
+    const ordered = allTemplateObjects(rackWith({ with: catalog.map(({ id }) => id) }));
     const groups = ordered
       .filter(({ metadata }) => metadata.namespace?.startsWith('tenant-'))
       .map(({ apiVersion }) => apiVersion.split('/')[0] ?? '')
@@ -94,7 +94,7 @@ describe('a tenant', () => {
   it('is refused without a CNI that enforces isolation', () => {
     const flannel = { ...rack, cluster: { ...rack.cluster, cni: 'flannel' as const } };
     const spec = { ...flannel, platform: rackWith({ profile: 'none' }).platform };
-    expect(() => orderTenant({ name: 'shop', cpu: '8', memory: '32Gi' }, spec)).toThrow(
+    expect(() => renderTenant({ name: 'shop', cpu: '8', memory: '32Gi' }, spec)).toThrow(
       /platform: does not include cilium/,
     );
   });

@@ -1,17 +1,17 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
-import { type Order, orderFiles } from '../delivery/order-files.ts';
-import { orderUnfit, unless } from '../delivery/order-unfit.ts';
-import { readyBefore } from '../delivery/ready-before.ts';
+import { type InstanceFolder, instanceFiles } from '../delivery/order-files.ts';
+import { invalidInstance, problemUnless } from '../delivery/order-unfit.ts';
+import { requiredLayers } from '../delivery/ready-before.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { amount } from '../services/values/amount.ts';
-import { processors } from '../services/values/value-rule.ts';
+import { cpuRule } from '../services/values/value-rule.ts';
 import { fitsSchema } from '../services/values/value-schema.ts';
 import { isTenantPath, lineageOf, tenantFolder, tenantNamespace, tenantPathForm } from './tenant-path.ts';
 import { insideLabel, tenantLabel, tenantPolicy } from './tenant-policy.ts';
 import { tenantRoles } from './tenant-roles.ts';
 
-interface TenantWish {
+interface TenantRequest {
   readonly name: string;
   /** The parent tenant. */
   readonly parent?: string;
@@ -22,22 +22,22 @@ interface TenantWish {
   readonly storage?: string;
 }
 
-const rules = { cpu: processors('8'), memory: amount('32Gi', '1Gi'), storage: amount('500Gi', '1Gi') };
+const rules = { cpu: cpuRule('8'), memory: amount('32Gi', '1Gi'), storage: amount('500Gi', '1Gi') };
 
 /** Renders a tenant as files for the repository. The fault `cluster/order-unfit` lists every invalid input. */
-export function orderTenant(wish: TenantWish, spec: RackSpec): Order {
-  const { name, parent } = wish;
+export function renderTenant(request: TenantRequest, spec: RackSpec): InstanceFolder {
+  const { name, parent } = request;
   const hasParent = parent !== undefined && isTenantPath(parent);
   const path = hasParent ? `${parent}-${name}` : name;
   const facts = platformFacts(spec, []);
   // Other CNIs accept network policies without enforcing them.
-  const before = readyBefore(['cilium'], spec);
+  const before = requiredLayers(['cilium'], spec);
   const problems = [
-    ...unless(parent === undefined || hasParent, '--parent', () => `must be ${tenantPathForm}`),
-    ...unless(isTenantPath(path) && !name.includes('-'), 'name', () => `must be ${tenantPathForm}`),
+    ...problemUnless(parent === undefined || hasParent, '--parent', () => `must be ${tenantPathForm}`),
+    ...problemUnless(isTenantPath(path) && !name.includes('-'), 'name', () => `must be ${tenantPathForm}`),
     ...Object.entries(rules).flatMap(([key, { schema, allowed }]) => {
-      const text = wish[key as keyof typeof rules];
-      return unless(
+      const text = request[key as keyof typeof rules];
+      return problemUnless(
         text === undefined || fitsSchema(text, schema(facts)),
         `--${key}`,
         () => `must be ${allowed(facts)}`,
@@ -45,24 +45,29 @@ export function orderTenant(wish: TenantWish, spec: RackSpec): Order {
     }),
     ...before.problems,
   ];
-  if (problems.length > 0) throw orderUnfit({ what: `tenant ${path}`, problems });
+  if (problems.length > 0) throw invalidInstance({ what: `tenant ${path}`, problems });
 
   const namespace = tenantNamespace(path);
-  const objects = [...spaceOf(path, wish), tenantPolicy(path, spec), ...tenantRoles(path)];
+  const objects = [...namespaceObjects(path, request), tenantPolicy(path, spec), ...tenantRoles(path)];
   const folder = tenantFolder(path);
   const remarks = [
     `Order for it with --tenant ${path}. Who is in the group ${namespace}:view or ${namespace}:use gets in.`,
   ];
   return {
     folder,
-    files: orderFiles({ id: namespace, objects, needs: before.needs, ready: [], watches: [] }, folder, remarks, spec),
+    files: instanceFiles(
+      { id: namespace, objects, needs: before.needs, ready: [], watches: [] },
+      folder,
+      remarks,
+      spec,
+    ),
     ...(parent === undefined ? {} : { within: tenantFolder(parent) }),
     remarks,
   };
 }
 
 /** The tenant's Namespace, ResourceQuota and LimitRange. */
-function spaceOf(path: string, { cpu, memory, storage }: TenantWish): readonly KubeObject[] {
+function namespaceObjects(path: string, { cpu, memory, storage }: TenantRequest): readonly KubeObject[] {
   const namespace = tenantNamespace(path);
   const inside = Object.fromEntries(lineageOf(path).map((one) => [insideLabel(one), '']));
   return [

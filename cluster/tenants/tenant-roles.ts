@@ -23,7 +23,7 @@ const serviceGroups = [
   'helm.toolkit.fluxcd.io',
 ];
 
-const look = ['get', 'list', 'watch'];
+const readVerbs = ['get', 'list', 'watch'];
 const toMachines = ['console', 'vnc', 'portforward'].map((name) => `virtualmachineinstances/${name}`);
 
 /**
@@ -54,9 +54,9 @@ export function tenantRoles(path: string): readonly KubeObject[] {
   const groupsFor = (purpose: 'view' | 'use') => lineageOf(path).map((one) => `${tenantNamespace(one)}:${purpose}`);
   const everybody = [...groupsFor('view'), ...groupsFor('use')];
   return [
-    role('tenant-view', [{ apiGroups: serviceGroups, resources: ['*'], verbs: look }]),
+    role('tenant-view', [{ apiGroups: serviceGroups, resources: ['*'], verbs: readVerbs }]),
     role('tenant-use', [
-      { apiGroups: [''], resources: ['secrets'], verbs: look },
+      { apiGroups: [''], resources: ['secrets'], verbs: readVerbs },
       { apiGroups: [''], resources: ['pods'], verbs: ['delete'] },
       { apiGroups: [''], resources: ['pods/exec', 'pods/portforward'], verbs: ['get', 'create'] },
       { apiGroups: ['subresources.kubevirt.io'], resources: toMachines, verbs: ['get'] },

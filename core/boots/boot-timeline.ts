@@ -5,15 +5,15 @@ import { plural } from '../values/plural.ts';
 import { spanBetween } from '../values/timestamp.ts';
 
 /** One entry in the boot timeline of a machine. */
-export interface BootMoment {
+export interface BootTimelineEntry {
   /** ISO 8601. */
   readonly at: string;
-  readonly kind: BootMomentKind;
+  readonly kind: BootTimelineEntryKind;
   /** Human-readable description. */
   readonly says: string;
 }
 
-export type BootMomentKind =
+export type BootTimelineEntryKind =
   | 'offered'
   | 'unanswered'
   | 'proxy-answered'
@@ -37,7 +37,7 @@ export interface BootTimeline {
   readonly machine?: string;
   readonly firmware: string;
   readonly address?: string;
-  readonly moments: readonly BootMoment[];
+  readonly moments: readonly BootTimelineEntry[];
 }
 
 /** Keyed by MAC address, with the most recent boot last. */
@@ -50,10 +50,16 @@ export const maintenanceConfigName = 'maintenance config';
 const diskScripts: ReadonlySet<string> = new Set(['exit.ipxe', 'sanboot.ipxe']);
 
 /** Upper bounds on tracked machines and on entries per machine, so that a boot loop cannot exhaust memory. */
-const enough = { machines: 4096, strangers: 256, moments: 64 };
+const limits = { machines: 4096, strangers: 256, moments: 64 };
 
 /** The DHCP phase. Once a boot is past it, the next DISCOVER starts a new timeline. */
-const asking: readonly BootMomentKind[] = ['offered', 'unanswered', 'proxy-answered', 'addressed', 'returned'];
+const dhcpPhase: readonly BootTimelineEntryKind[] = [
+  'offered',
+  'unanswered',
+  'proxy-answered',
+  'addressed',
+  'returned',
+];
 
 /** A new request within this time means that the firmware did not start the file: booting Talos takes longer. */
 const returnsWithin = minutes(1);
@@ -64,8 +70,8 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
   switch (event.type) {
     case 'boot.asked': {
       const before = timelines.get(event.mac);
-      const begun = before?.moments.every(({ kind }) => asking.includes(kind)) ? before.moments : [];
-      const returned = begun.length === 0 && hasReturned(before, event);
+      const earlierEntries = before?.moments.every(({ kind }) => dhcpPhase.includes(kind)) ? before.moments : [];
+      const returned = earlierEntries.length === 0 && hasReturned(before, event);
       const card = event.networkCard === undefined ? '' : `, network card ${event.networkCard}`;
       const asked = `${event.firmware} (${event.architecture}${card}) sent ${event.message} to port ${event.service === 'dhcp' ? '67' : '4011'}`;
       const kind = event.isAnswered ? (event.service === 'dhcp' ? 'offered' : 'proxy-answered') : 'unanswered';
@@ -76,7 +82,7 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
         mac: event.mac,
         firmware: event.firmware,
         moments: [
-          ...begun,
+          ...earlierEntries,
           ...(returned
             ? [{ at, kind: 'returned', says: 'Fetched its boot file, then requested it again' } as const]
             : []),
@@ -94,7 +100,7 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
     case 'boot.addressed': {
       const known = timelines.get(event.mac);
       if (known === undefined || known.address === event.address) return timelines;
-      const moment: BootMoment = { at, kind: 'addressed', says: `Acquired address ${event.address}` };
+      const moment: BootTimelineEntry = { at, kind: 'addressed', says: `Acquired address ${event.address}` };
       return change(timelines, event.mac, { address: event.address }, moment);
     }
     case 'file.probed':
@@ -116,7 +122,11 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
         ({ machine, address }) => machine === event.machine || address === event.address,
       );
       if (known === undefined || known.moments.at(-1)?.kind === 'talos') return timelines;
-      const moment: BootMoment = { at, kind: 'talos', says: `Talos is reachable at ${event.address} (${event.stage})` };
+      const moment: BootTimelineEntry = {
+        at,
+        kind: 'talos',
+        says: `Talos is reachable at ${event.address} (${event.stage})`,
+      };
       return change(timelines, known.mac, {}, moment);
     }
     default:
@@ -124,22 +134,29 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
   }
 }
 
-type Asked = Extract<StampedEvent, { type: 'boot.asked' }>;
+type BootRequestEvent = Extract<StampedEvent, { type: 'boot.asked' }>;
 
 /**
  * Whether the machine is back without having started its boot file. A first request from iPXE means that the file was
  * started; another request from firmware, by any protocol, means that it was not.
  */
-function hasReturned(before: BootTimeline | undefined, { firmware, at }: Asked): boolean {
+function hasReturned(before: BootTimeline | undefined, { firmware, at }: BootRequestEvent): boolean {
   const last = before?.moments.at(-1);
   const isStarted = firmware === 'ipxe' && before?.firmware !== 'ipxe';
   if (last?.kind !== 'fetched' || isStarted) return false;
   return spanBetween(last.at, at) < returnsWithin;
 }
 
-type Served = Extract<StampedEvent, { type: 'file.served' }>;
+type FileServedEvent = Extract<StampedEvent, { type: 'file.served' }>;
 
-function describeServed({ file, protocol, bytes, complete, durationMillis, tftp }: Served): Omit<BootMoment, 'at'> {
+function describeServed({
+  file,
+  protocol,
+  bytes,
+  complete,
+  durationMillis,
+  tftp,
+}: FileServedEvent): Omit<BootTimelineEntry, 'at'> {
   const rate =
     durationMillis === undefined || durationMillis === 0
       ? ''
@@ -159,7 +176,7 @@ function change(
   timelines: BootTimelines,
   mac: MacAddress,
   facts: Partial<BootTimeline>,
-  ...moments: readonly BootMoment[]
+  ...moments: readonly BootTimelineEntry[]
 ): BootTimelines {
   const known = timelines.get(mac);
   return known === undefined
@@ -167,7 +184,7 @@ function change(
     : put(timelines, { ...known, ...facts, moments: [...known.moments, ...moments] });
 }
 
-function atAddress(timelines: BootTimelines, address: string, moment: BootMoment): BootTimelines {
+function atAddress(timelines: BootTimelines, address: string, moment: BootTimelineEntry): BootTimelines {
   // Addresses are reused, so the most recent boot is the current holder.
   const known = [...timelines.values()].findLast((timeline) => timeline.address === address);
   return known === undefined ? timelines : change(timelines, known.mac, {}, moment);
@@ -176,11 +193,11 @@ function atAddress(timelines: BootTimelines, address: string, moment: BootMoment
 function put(timelines: BootTimelines, timeline: BootTimeline): BootTimelines {
   const next = new Map(timelines);
   next.delete(timeline.mac);
-  next.set(timeline.mac, { ...timeline, moments: timeline.moments.slice(-enough.moments) });
+  next.set(timeline.mac, { ...timeline, moments: timeline.moments.slice(-limits.moments) });
   // Unknown machines can be spoofed in any number, so they evict only each other, never a named machine.
-  const isStranger = timeline.machine === undefined;
-  const strangers = isStranger ? [...next.values()].filter(({ machine }) => machine === undefined) : [];
-  for (const { mac } of strangers.slice(0, -enough.strangers)) next.delete(mac);
-  for (const oldest of next.keys().take(Math.max(0, next.size - enough.machines))) next.delete(oldest);
+  const isUnknown = timeline.machine === undefined;
+  const unknownMachines = isUnknown ? [...next.values()].filter(({ machine }) => machine === undefined) : [];
+  for (const { mac } of unknownMachines.slice(0, -limits.strangers)) next.delete(mac);
+  for (const oldest of next.keys().take(Math.max(0, next.size - limits.machines))) next.delete(oldest);
   return next;
 }

@@ -1,6 +1,6 @@
 import { type Millis, seconds } from '../values/millis.ts';
 import { parseTimestamp } from '../values/timestamp.ts';
-import type { BootMomentKind, BootTimeline } from './boot-timeline.ts';
+import type { BootTimeline, BootTimelineEntryKind } from './boot-timeline.ts';
 
 /** The likely reason for a stalled boot, as far as it can be inferred from the network. */
 export interface BootStall {
@@ -12,8 +12,8 @@ export interface BootStall {
   readonly remedy: string;
 }
 
-interface StallRow {
-  readonly after: BootMomentKind;
+interface StallRule {
+  readonly after: BootTimelineEntryKind;
   readonly patience: Millis;
   readonly when?: (timeline: BootTimeline) => boolean;
   readonly shows: string;
@@ -21,14 +21,15 @@ interface StallRow {
   readonly remedy: string;
 }
 
-const count = ({ moments }: BootTimeline, kind: BootMomentKind) => moments.filter((one) => one.kind === kind).length;
-const doctor = 'Run rackwright doctor boot on the boot server host: it identifies the DHCP server and option.';
+const count = ({ moments }: BootTimeline, kind: BootTimelineEntryKind) =>
+  moments.filter((one) => one.kind === kind).length;
+const runDoctorRemedy = 'Run rackwright doctor boot on the boot server host: it identifies the DHCP server and option.';
 
 /**
  * Known stalls, from the most to the least certain diagnosis. The timeouts follow EDK2, which collects offers for 3.5
  * s, sends DISCOVER at 0, 4, 12 and 28 s, and queries port 4011 at 0, 1, 3 and 6 s.
  */
-const rows: readonly StallRow[] = [
+const stallRules: readonly StallRule[] = [
   {
     after: 'offered',
     patience: seconds(8),
@@ -36,7 +37,7 @@ const rows: readonly StallRow[] = [
     shows: 'PXE-E16 No valid offer received, or PXE-E51 No DHCP or proxyDHCP offers received',
     cause:
       'The machine repeats DISCOVER and accepts no offer: no DHCP server gives it an address, or it prefers another server',
-    remedy: doctor,
+    remedy: runDoctorRemedy,
   },
   {
     after: 'offered',
@@ -44,7 +45,7 @@ const rows: readonly StallRow[] = [
     shows: 'PXE-E16 No valid offer received',
     cause:
       'The machine did not accept the offer: the network DHCP server sends option 60, so the machine queries that server on port 4011 instead',
-    remedy: doctor,
+    remedy: runDoctorRemedy,
   },
   {
     after: 'addressed',
@@ -52,7 +53,7 @@ const rows: readonly StallRow[] = [
     shows: 'PXE-E55 ProxyDHCP service did not reply to request on port 4011, or PXE-E21 Remote boot cancelled',
     cause:
       'The machine has an address but fetches nothing: a firewall blocks port 4011, 69 or HTTP on this host, or another boot server redirected it',
-    remedy: doctor,
+    remedy: runDoctorRemedy,
   },
   {
     after: 'proxy-answered',
@@ -101,7 +102,7 @@ const rows: readonly StallRow[] = [
   },
 ];
 
-const refused = {
+const bootFileRejected = {
   shows: 'Access Denied or Security Violation',
   cause: 'The machine fetched the boot file and requested it again within a minute: the firmware did not start it',
   remedy: 'Enrol the UKI signing key or disable Secure Boot, and check that the UKI matches the architecture.',
@@ -115,10 +116,10 @@ export function explainStall(timeline: BootTimeline, now: Millis): BootStall | u
   const last = timeline.moments.at(-1);
   if (last === undefined || last.kind === 'talos') return undefined;
   const returned = timeline.moments.find(({ kind }) => kind === 'returned');
-  if (returned !== undefined) return { since: returned.at, ...refused };
-  const quiet = now - (parseTimestamp(last.at) ?? now);
-  const row = rows.find(
-    ({ after, patience, when }) => after === last.kind && quiet >= patience && (when?.(timeline) ?? true),
+  if (returned !== undefined) return { since: returned.at, ...bootFileRejected };
+  const idleMillis = now - (parseTimestamp(last.at) ?? now);
+  const row = stallRules.find(
+    ({ after, patience, when }) => after === last.kind && idleMillis >= patience && (when?.(timeline) ?? true),
   );
   if (row === undefined) return undefined;
   const { shows, cause, remedy } = row;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compactEntries } from './compact-journal.ts';
-import { type JournalRecord, sealEntry } from './journal-entry.ts';
+import { hashEntry, type JournalRecord } from './journal-entry.ts';
 
 const removed = (...macs: string[]): JournalRecord => ({ type: 'machine.removed', machine: 'cp-2', macs });
 const released = (macs?: string[]): JournalRecord => ({
@@ -14,7 +14,7 @@ const frozen: JournalRecord = { type: 'machine.frozen', machine: 'cp-2', reason:
 /** The records that survive compaction. */
 function keptOf(...records: JournalRecord[]): JournalRecord[] {
   const entries = records.map((record, at) =>
-    sealEntry({ seq: at + 1, at: '2026-09-11T10:00:00.000Z', record, prev: '' }),
+    hashEntry({ seq: at + 1, at: '2026-09-11T10:00:00.000Z', record, prev: '' }),
   );
   const checkpoint = compactEntries(entries, '2026-09-12T10:00:00.000Z')?.record;
   return checkpoint?.type === 'journal.compacted' ? checkpoint.kept.map(({ record }) => record) : [];

@@ -1,4 +1,4 @@
-import { type JournalEntry, type JournalRecord, sealEntry } from './journal-entry.ts';
+import { hashEntry, type JournalEntry, type JournalRecord } from './journal-entry.ts';
 
 /**
  * Builds a checkpoint entry that replaces `entries`. It continues their hash chain, references the last of them, and
@@ -8,14 +8,14 @@ import { type JournalEntry, type JournalRecord, sealEntry } from './journal-entr
 export function compactEntries(entries: readonly JournalEntry[], at: string, fence?: number): JournalEntry | undefined {
   const last = entries.at(-1);
   if (last === undefined) return undefined;
-  const counting = new Set(whatCounts(entries));
-  return sealEntry({
+  const retained = new Set(latestEntries(entries));
+  return hashEntry({
     seq: last.seq + 1,
     at,
     record: {
       type: 'journal.compacted',
       replaces: { entries: entries.length, hash: last.hash },
-      kept: entries.filter((entry) => counting.has(entry)),
+      kept: entries.filter((entry) => retained.has(entry)),
     },
     prev: last.hash,
     ...(fence === undefined ? {} : { fence }),
@@ -23,7 +23,7 @@ export function compactEntries(entries: readonly JournalEntry[], at: string, fen
 }
 
 /** Selects the latest entry for each piece of state. Record types that `keysOf` does not list are always retained. */
-function whatCounts(entries: readonly JournalEntry[]): Iterable<JournalEntry> {
+function latestEntries(entries: readonly JournalEntry[]): Iterable<JournalEntry> {
   const latest = new Map<string, JournalEntry>();
   for (const entry of entries) for (const key of keysOf(entry.record, entry.seq)) latest.set(key, entry);
   return latest.values();
@@ -58,11 +58,11 @@ function keysOf(record: JournalRecord, seq: number): readonly string[] {
     case 'machine.frozen':
       return [`freeze of ${record.machine}`];
     case 'machine.removed':
-      return [`freeze of ${record.machine}`, `removal of ${record.machine} ${textOf(record.macs)}`];
+      return [`freeze of ${record.machine}`, `removal of ${record.machine} ${macsKey(record.macs)}`];
     case 'machine.released': {
       // A release must stay after the records it releases: the removed machine may also be known by other MAC addresses
       // or from older records.
-      const release = `release of ${record.machine} ${textOf(record.macs ?? ['all'])}`;
+      const release = `release of ${record.machine} ${macsKey(record.macs ?? ['all'])}`;
       return record.macs === undefined || record.macs.length === 0
         ? [`freeze of ${record.machine}`, release]
         : [release];
@@ -73,4 +73,4 @@ function keysOf(record: JournalRecord, seq: number): readonly string[] {
 }
 
 /** Several machines may have been removed under one name. */
-const textOf = (macs: readonly string[]) => macs.toSorted().join(' ');
+const macsKey = (macs: readonly string[]) => macs.toSorted().join(' ');

@@ -3,10 +3,10 @@ import type { Files } from '../ports.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { journalOlder } from './journal-faults.ts';
 
-type JournalEnd = Pick<JournalEntry, 'seq' | 'at' | 'hash'>;
+type EndMarker = Pick<JournalEntry, 'seq' | 'at' | 'hash'>;
 
 /** Path of the end marker, which records the last journal entry when a writer opens the journal and when a run ends. */
-const endPathOf = (journalPath: string): string => journalPath.replace(/(\.jsonl)?$/, '.end');
+const endMarkerPath = (journalPath: string): string => journalPath.replace(/(\.jsonl)?$/, '.end');
 
 /**
  * Reads the journal text, empty if there is no journal. Also returns `core/journal-older` if the entry in the end
@@ -18,20 +18,20 @@ export async function readJournalText(
   files: Pick<Files, 'readText'>,
 ): Promise<{ readonly text: string; readonly older?: Fault }> {
   // Read the marker first: a concurrent writer appends an entry to the journal before it updates the marker.
-  const end = parseEnd(await files.readText(endPathOf(path)));
+  const end = parseEndMarker(await files.readText(endMarkerPath(path)));
   const text = (await files.readText(path)) ?? '';
   if (end === undefined || text.includes(end.hash)) return { text };
-  return { text, older: journalOlder({ path, endPath: endPathOf(path), ...end }) };
+  return { text, older: journalOlder({ path, endPath: endMarkerPath(path), ...end }) };
 }
 
-export const keepJournalEnd = (
+export const writeEndMarker = (
   path: string,
-  { seq, at, hash }: JournalEnd,
+  { seq, at, hash }: EndMarker,
   files: Pick<Files, 'writeAtomically'>,
-): Promise<void> => files.writeAtomically(endPathOf(path), `${JSON.stringify({ seq, at, hash })}\n`, 0o600);
+): Promise<void> => files.writeAtomically(endMarkerPath(path), `${JSON.stringify({ seq, at, hash })}\n`, 0o600);
 
 /** An unreadable marker is ignored: the journal is authoritative. */
-function parseEnd(text = ''): JournalEnd | undefined {
+function parseEndMarker(text = ''): EndMarker | undefined {
   const [, seq, at, hash] = /^\{"seq":(\d+),"at":"([^"]+)","hash":"([0-9a-f]{64})"\}$/.exec(text.trim()) ?? [];
   return at === undefined || hash === undefined ? undefined : { seq: Number(seq), at, hash };
 }

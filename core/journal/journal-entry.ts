@@ -100,7 +100,7 @@ export interface JournalEntry {
 export const firstHash = '0'.repeat(64);
 
 /** Adds the hash, which covers all other fields and, through `prev`, all earlier entries. */
-export function sealEntry(body: Omit<JournalEntry, 'hash'>): JournalEntry {
+export function hashEntry(body: Omit<JournalEntry, 'hash'>): JournalEntry {
   return { ...body, hash: hashOf(body) };
 }
 

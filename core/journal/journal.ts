@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import type { StepPast } from '../plan/step.ts';
+import type { StepHistory } from '../plan/step.ts';
 import type { Clock, Files } from '../ports.ts';
 import { compactEntries } from './compact-journal.ts';
-import { keepJournalEnd, readJournalText } from './journal-end.ts';
-import { firstHash, type JournalEntry, type JournalRecord, sealEntry } from './journal-entry.ts';
+import { readJournalText, writeEndMarker } from './journal-end.ts';
+import { firstHash, hashEntry, type JournalEntry, type JournalRecord } from './journal-entry.ts';
 import { journalBroken, writerSuperseded } from './journal-faults.ts';
 import { readJournal } from './read-journal.ts';
 
@@ -37,7 +37,7 @@ export interface JournalPorts {
  */
 export class Journal {
   readonly #entries: JournalEntry[];
-  readonly #pasts = new Map<string, StepPast>();
+  readonly #pasts = new Map<string, StepHistory>();
   readonly #path: string;
   readonly #ports: JournalPorts;
   #tail: Promise<unknown> = Promise.resolve();
@@ -64,7 +64,7 @@ export class Journal {
       if (writer !== undefined && writer.fence() <= highest) await writer.raise(highest + 1);
       if (hasTornEnd) await files.truncate(path, wholeBytes);
       const last = entries.at(-1);
-      if (last !== undefined) await keepJournalEnd(path, last, files);
+      if (last !== undefined) await writeEndMarker(path, last, files);
     }
     return new Journal(path, entries, ports);
   }
@@ -80,7 +80,7 @@ export class Journal {
     return this.#inTurn(async () => {
       const { files, clock, readOnly = false, writer } = this.#ports;
       const last = this.#entries.at(-1);
-      const entry = sealEntry({
+      const entry = hashEntry({
         seq: (last?.seq ?? 0) + 1,
         at: clock.now().toISOString(),
         record,
@@ -92,7 +92,7 @@ export class Journal {
         await files.appendDurably(this.#path, `${JSON.stringify(entry)}\n`);
         // Check again: a writer that took over in the meantime has not read this line, which makes it void.
         await this.#ensureCurrent();
-        if (record.type === 'run.ended') await keepJournalEnd(this.#path, entry, files);
+        if (record.type === 'run.ended') await writeEndMarker(this.#path, entry, files);
       }
       this.#entries.push(entry);
       this.#learn(record);
@@ -122,7 +122,7 @@ export class Journal {
       if ((await files.readText(this.#path)) !== text) throw writerSuperseded({ path: this.#path });
       // The checkpoint references the last entry but few earlier ones, so move the end marker there first.
       const last = this.#entries.at(-1);
-      if (last !== undefined) await keepJournalEnd(this.#path, last, files);
+      if (last !== undefined) await writeEndMarker(this.#path, last, files);
       await files.writeAtomically(this.#path, `${JSON.stringify(checkpoint)}\n`, 0o600);
       await this.#ensureCurrent();
       this.#entries.splice(0, Infinity, ...kept, checkpoint);
@@ -134,8 +134,8 @@ export class Journal {
    * The recorded history of a step. Only a confirmation or the operator resolves an uncertain start; a failure does
    * not.
    */
-  pastOf(step: string): StepPast {
-    return this.#pasts.get(step) ?? unknownPast;
+  pastOf(step: string): StepHistory {
+    return this.#pasts.get(step) ?? emptyHistory;
   }
 
   /** Serializes writes. Nothing may follow a partial line, so after one failure all later writes fail too. */
@@ -172,7 +172,7 @@ export class Journal {
   }
 }
 
-const unknownPast: StepPast = { uncertain: false, confirmed: false };
+const emptyHistory: StepHistory = { uncertain: false, confirmed: false };
 
 /** SHA-256 of a string, as lower-case hex. */
 export async function sha256Hex(text: string): Promise<string> {

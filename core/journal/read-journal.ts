@@ -1,6 +1,6 @@
 import { firstHash, type JournalEntry, parseEntry } from './journal-entry.ts';
 
-export interface JournalReading {
+export interface ParsedJournal {
   /**
    * The valid entries, oldest first. For a compacted journal: the retained entries, the checkpoint, then all later
    * ones.
@@ -19,17 +19,17 @@ export interface JournalReading {
  * Parses a journal and verifies its hash chain. Fencing tokens resolve concurrent writes: the writer with the higher
  * token read the file after taking over, so anything that a lower token appended after that read is void.
  */
-export function readJournal(text: string): JournalReading {
+export function readJournal(text: string): ParsedJournal {
   const end = text.lastIndexOf('\n') + 1;
   const chain: JournalEntry[] = [];
   const voided = new Set<string>();
-  let broken: JournalReading['broken'];
+  let broken: ParsedJournal['broken'];
   let line = 0;
   for (let from = 0; from < end; ) {
     const to = text.indexOf('\n', from);
     line += 1;
     const entry = parseEntry(text.slice(from, to));
-    const why = typeof entry === 'string' ? entry : follow(chain, entry, voided);
+    const why = typeof entry === 'string' ? entry : appendToChain(chain, entry, voided);
     if (why !== undefined) {
       broken = { line, why };
       break;
@@ -48,7 +48,7 @@ export function readJournal(text: string): JournalReading {
 }
 
 /** Appends the entry to the chain, or returns why it does not belong there. */
-function follow(chain: JournalEntry[], entry: JournalEntry, voided: Set<string>): string | undefined {
+function appendToChain(chain: JournalEntry[], entry: JournalEntry, voided: Set<string>): string | undefined {
   const last = chain.at(-1);
   const fence = entry.fence ?? 0;
   if (last === undefined) {

@@ -6,7 +6,7 @@ import type { Rival, TalosObservation } from './machine.ts';
  * The response of a host that claims to be this machine, at one address with one certificate. Times are in epoch
  * milliseconds.
  */
-export interface Answer {
+export interface Responder {
   /** The latest read; `at` is when it ended. */
   readonly reading: Dated<TalosObservation>;
   /** When the latest read started. The certificate was presented after this time. */
@@ -18,10 +18,10 @@ export interface Answer {
 }
 
 /** Keyed by address and certificate. */
-export type Answers = ReadonlyMap<string, Answer>;
+export type Responders = ReadonlyMap<string, Responder>;
 
 /** An impostor can produce any number of distinct responses, so only the most recent are retained. */
-const mostAnswers = 8;
+const maxResponders = 8;
 /** A responder that lags this far behind the latest one is considered gone. Polling a large rack takes 20 s. */
 const goneAfter: Millis = minutes(2);
 
@@ -31,28 +31,28 @@ const goneAfter: Millis = minutes(2);
 const keyOf = ({ address, mode, fingerprint = '', bootMark }: TalosObservation): string =>
   `${address} ${mode === 'configured' ? `boot ${bootMark}` : fingerprint}`;
 
-export const answersOf = (observation: TalosObservation, since: number, at: number): Answers =>
+export const respondersOf = (observation: TalosObservation, since: number, at: number): Responders =>
   new Map([[keyOf(observation), { reading: { at, value: observation }, since, first: at }]]);
 
-export function joinAnswers(some: Answers, more: Answers): Answers {
+export function mergeResponders(some: Responders, more: Responders): Responders {
   if (some.size === 0) return more;
   const joined = new Map(some);
   for (const [key, one] of more) {
     const other = joined.get(key);
-    joined.set(key, other === undefined ? one : joinAnswer(other, one));
+    joined.set(key, other === undefined ? one : mergeResponder(other, one));
   }
-  if (joined.size <= mostAnswers) return joined;
-  return new Map([...joined].sort(([, one], [, other]) => other.reading.at - one.reading.at).slice(0, mostAnswers));
+  if (joined.size <= maxResponders) return joined;
+  return new Map([...joined].sort(([, one], [, other]) => other.reading.at - one.reading.at).slice(0, maxResponders));
 }
 
-function joinAnswer(one: Answer, other: Answer): Answer {
+function mergeResponder(one: Responder, other: Responder): Responder {
   const { reading, since } = other.reading.at >= one.reading.at ? other : one;
   const silent = Math.max(one.silent ?? 0, other.silent ?? 0);
   return { reading, since, first: Math.min(one.first, other.first), ...(silent === 0 ? {} : { silent }) };
 }
 
 /** Marks an address as unreachable. */
-export const silenceAt = (answers: Answers, address: string, at: number): Answers =>
+export const markUnreachable = (answers: Responders, address: string, at: number): Responders =>
   new Map([...answers].map(([key, one]) => [key, addressOf(one) === address ? { ...one, silent: at } : one]));
 
 /**
@@ -62,13 +62,13 @@ export const silenceAt = (answers: Answers, address: string, at: number): Answer
  * one at its address, unless it reappears later, which takes a second machine. A responder authenticated by the cluster
  * PKI excludes all others.
  */
-export function liveAnswers(answers: Answers): readonly Answer[] {
+export function liveResponders(answers: Responders): readonly Responder[] {
   const all = [...answers.values()].sort((one, other) => other.reading.at - one.reading.at);
   const [last] = all;
   const live = all.filter((answer) => {
     const { reading, since, silent = 0 } = answer;
     if (last === undefined || silent >= reading.at || last.reading.at - reading.at > goneAfter) return false;
-    const isReplacedBy = (next: Answer) =>
+    const isReplacedBy = (next: Responder) =>
       next !== answer && addressOf(next) === addressOf(answer) && next.first >= since;
     return answer === last || !all.some(isReplacedBy);
   });
@@ -77,7 +77,7 @@ export function liveAnswers(answers: Answers): readonly Answer[] {
 }
 
 /** Returns the responders, sorted by address, if they present more than one certificate; otherwise none. */
-export function rivalsIn(live: readonly Answer[]): readonly Rival[] {
+export function rivalsIn(live: readonly Responder[]): readonly Rival[] {
   const rivals = live.flatMap(
     ({
       reading: {
@@ -90,4 +90,4 @@ export function rivalsIn(live: readonly Answer[]): readonly Rival[] {
 }
 
 const textOf = ({ address, fingerprint }: Rival) => `${address} ${fingerprint}`;
-const addressOf = ({ reading }: Answer): string => reading.value.address;
+const addressOf = ({ reading }: Responder): string => reading.value.address;

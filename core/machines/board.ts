@@ -1,11 +1,11 @@
 import { type Dated, later } from '../values/dated.ts';
 import type { MacAddress } from '../values/mac-address.ts';
-import { canonicalUuid, isTellingUuid } from '../values/smbios-uuid.ts';
-import { type Answers, joinAnswers } from './answer.ts';
+import { canonicalUuid, isIdentifyingUuid } from '../values/smbios-uuid.ts';
+import { mergeResponders, type Responders } from './answer.ts';
 import type { BootSighting, TalosObservation } from './machine.ts';
 
 /** When a MAC address was first and last seen on a board. */
-export interface Claim {
+export interface MacSighting {
   readonly first: number;
   readonly last: number;
 }
@@ -18,7 +18,7 @@ export interface Board {
   readonly slot: number;
   /** The canonical UUID; empty if none was reported or it is a placeholder. */
   readonly key: string;
-  readonly claims: ReadonlyMap<MacAddress, Claim>;
+  readonly claims: ReadonlyMap<MacAddress, MacSighting>;
   /** As reported. */
   readonly uuid?: Dated<string>;
   /** Each address that the board has used, and when it was last seen there. */
@@ -29,23 +29,23 @@ export interface Board {
   /** The earliest known Talos observation time. */
   readonly readSince?: number;
   /** The responses received for it in this run. */
-  readonly answers: Answers;
+  readonly answers: Responders;
 }
 
 export const boardKeyOf = (uuid: string | undefined): string =>
-  uuid !== undefined && isTellingUuid(uuid) ? canonicalUuid(uuid) : '';
+  uuid !== undefined && isIdentifyingUuid(uuid) ? canonicalUuid(uuid) : '';
 
 /** Merges two boards that turn out to be the same. */
-export function joinBoards(one: Board, other: Board): Board {
+export function mergeBoards(one: Board, other: Board): Board {
   const claims = new Map(one.claims);
-  for (const [mac, claim] of other.claims) claims.set(mac, joinClaims(claims.get(mac), claim));
+  for (const [mac, claim] of other.claims) claims.set(mac, mergeSightings(claims.get(mac), claim));
   return {
     slot: Math.min(one.slot, other.slot),
     key: one.key,
     claims,
     ...dated('uuid', one, other),
-    addresses: joinAddresses(one.addresses, other.addresses),
-    answers: joinAnswers(one.answers, other.answers),
+    addresses: mergeAddresses(one.addresses, other.addresses),
+    answers: mergeResponders(one.answers, other.answers),
     ...dated('boot', one, other),
     ...dated('reading', one, other),
     ...earliest([one, other]),
@@ -53,16 +53,16 @@ export function joinBoards(one: Board, other: Board): Board {
 }
 
 /** Firmware and Talos may get different addresses, and another host may use the same MAC address. */
-const mostAddresses = 4;
+const maxAddresses = 4;
 
-export function joinAddresses(some: Board['addresses'], more: Board['addresses']): Board['addresses'] {
+export function mergeAddresses(some: Board['addresses'], more: Board['addresses']): Board['addresses'] {
   if (more.size === 0) return some;
   const joined = new Map(some);
   for (const [address, at] of more) joined.set(address, Math.max(joined.get(address) ?? 0, at));
-  return new Map([...joined].sort(([, one], [, other]) => other - one).slice(0, mostAddresses));
+  return new Map([...joined].sort(([, one], [, other]) => other - one).slice(0, maxAddresses));
 }
 
-export const joinClaims = (before: Claim | undefined, claim: Claim): Claim =>
+export const mergeSightings = (before: MacSighting | undefined, claim: MacSighting): MacSighting =>
   before === undefined
     ? claim
     : { first: Math.min(before.first, claim.first), last: Math.max(before.last, claim.last) };

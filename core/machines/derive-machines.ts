@@ -1,7 +1,15 @@
 import { later } from '../values/dated.ts';
 import type { MacAddress } from '../values/mac-address.ts';
-import { type Answer, type Answers, joinAnswers, liveAnswers, rivalsIn } from './answer.ts';
-import { type Board, boardKeyOf, type Claim, type DatedPart, earliest, joinAddresses, joinClaims } from './board.ts';
+import { liveResponders, mergeResponders, type Responder, type Responders, rivalsIn } from './answer.ts';
+import {
+  type Board,
+  boardKeyOf,
+  type DatedPart,
+  earliest,
+  type MacSighting,
+  mergeAddresses,
+  mergeSightings,
+} from './board.ts';
 import { identityMacs, type MacConflict, type Machine, type MachineId, machineIdOf } from './machine.ts';
 
 /**
@@ -10,7 +18,7 @@ import { identityMacs, type MacConflict, type Machine, type MachineId, machineId
 interface Candidate {
   readonly main: Board;
   readonly parts: Board[];
-  readonly claims: Map<MacAddress, Claim>;
+  readonly claims: Map<MacAddress, MacSighting>;
   readonly owned: Set<MacAddress>;
   readonly disputed: Map<MacAddress, Candidate[]>;
   /** UUIDs that others reported with its MAC addresses and that no responding machine has. */
@@ -34,7 +42,7 @@ export function deriveMachines(boards: readonly Board[]): readonly DerivedMachin
   for (const candidate of candidates) {
     for (const mac of candidate.claims.keys()) claimants.set(mac, [...(claimants.get(mac) ?? []), candidate]);
   }
-  for (const [mac, all] of claimants) settle(mac, all);
+  for (const [mac, all] of claimants) assignMacOwner(mac, all);
   for (const lost of candidates.filter(({ owned }) => owned.size === 0)) {
     const [mac] = [...lost.claims].reduce((one, other) => (other[1].last > one[1].last ? other : one));
     const owners = (claimants.get(mac) ?? []).filter(({ owned }) => owned.has(mac));
@@ -46,10 +54,10 @@ export function deriveMachines(boards: readonly Board[]): readonly DerivedMachin
 }
 
 function candidatesOf(boards: readonly Board[]): Candidate[] {
-  const named = boards.filter(isItself);
+  const named = boards.filter(hasOwnIdentity);
   const parts = new Map(named.map((board) => [board, new Set([board])]));
   const alone: Candidate[] = [];
-  for (const board of boards.filter((one) => !isItself(one))) {
+  for (const board of boards.filter((one) => !hasOwnIdentity(one))) {
     const sharing = named
       .map((main) => ({ main, last: lastShared(main, board) }))
       .filter(({ last }) => last !== undefined)
@@ -60,18 +68,18 @@ function candidatesOf(boards: readonly Board[]): Candidate[] {
       continue;
     }
     // Boards with the same UUID whose NICs are shown to be related belong to one machine.
-    const whole = new Set([board]);
+    const group = new Set([board]);
     for (const { main } of sharing.filter(({ main }) => main.key === best.main.key)) {
-      for (const part of parts.get(main) ?? []) whole.add(part);
+      for (const part of parts.get(main) ?? []) group.add(part);
     }
-    for (const part of whole) if (isItself(part)) parts.set(part, whole);
+    for (const part of group) if (hasOwnIdentity(part)) parts.set(part, group);
   }
-  const wholes = [...new Set(parts.values())].map((whole) => [...whole]);
-  return [...wholes.map((whole) => candidateOf(mainOf(whole), whole)), ...alone];
+  const groups = [...new Set(parts.values())].map((group) => [...group]);
+  return [...groups.map((group) => candidateOf(mainOf(group), group)), ...alone];
 }
 
 /** A board inspected without a UUID stays without one, even if a boot request pairs a UUID with its MAC address. */
-const isItself = ({ key, reading }: Board): boolean => key !== '' || reading !== undefined;
+const hasOwnIdentity = ({ key, reading }: Board): boolean => key !== '' || reading !== undefined;
 
 /** Strips the Talos observations, so that a discarded candidate adds facts to a machine but never defines its state. */
 const withoutReading = ({ reading: _, readSince: __, ...board }: Board): Board => ({ ...board, answers: new Map() });
@@ -79,13 +87,13 @@ const withoutReading = ({ reading: _, readSince: __, ...board }: Board): Board =
 /** The earliest seen board that has its own identity. */
 function mainOf(parts: readonly Board[]): Board {
   const firstOf = ({ claims }: Board) => Math.min(...claims.values().map(({ first }) => first));
-  return parts.filter(isItself).reduce((one, other) => (firstOf(other) < firstOf(one) ? other : one));
+  return parts.filter(hasOwnIdentity).reduce((one, other) => (firstOf(other) < firstOf(one) ? other : one));
 }
 
 function candidateOf(main: Board, parts: readonly Board[]): Candidate {
-  const claims = new Map<MacAddress, Claim>();
+  const claims = new Map<MacAddress, MacSighting>();
   for (const part of parts) {
-    for (const [mac, claim] of part.claims) claims.set(mac, joinClaims(claims.get(mac), claim));
+    for (const [mac, claim] of part.claims) claims.set(mac, mergeSightings(claims.get(mac), claim));
   }
   return { main, parts: [...parts], claims, owned: new Set(), disputed: new Map(), claimed: new Set() };
 }
@@ -95,9 +103,9 @@ function lastShared(one: Board, other: Board): number | undefined {
   return times.length === 0 ? undefined : Math.max(...times);
 }
 
-function settle(mac: MacAddress, all: readonly Candidate[]): void {
-  const answering = all.filter(({ parts }) => hasCard(mac, answersFor(parts)[0]?.reading));
-  const read = all.filter(({ parts }) => hasCard(mac, latest(parts, 'reading')));
+function assignMacOwner(mac: MacAddress, all: readonly Candidate[]): void {
+  const answering = all.filter(({ parts }) => hasMac(mac, respondersFor(parts)[0]?.reading));
+  const read = all.filter(({ parts }) => hasMac(mac, latest(parts, 'reading')));
   const last = lastOf(read.length > 0 ? read : all, (one) => timeOf(mac, one));
   const owners = answering.length > 0 ? answering : all.filter((one) => one === last);
   for (const owner of owners) {
@@ -105,19 +113,19 @@ function settle(mac: MacAddress, all: readonly Candidate[]): void {
     const others = owners.filter((other) => other !== owner);
     if (others.length > 0) owner.disputed.set(mac, others);
     for (const { main, claims } of all.filter((other) => !owners.includes(other))) {
-      const isNews = (claims.get(mac)?.last ?? 0) > (latest(owner.parts, 'reading')?.at ?? 0);
-      if (main.key !== '' && main.uuid !== undefined && isNews) owner.claimed.add(main.uuid.value);
+      const isRecent = (claims.get(mac)?.last ?? 0) > (latest(owner.parts, 'reading')?.at ?? 0);
+      if (main.key !== '' && main.uuid !== undefined && isRecent) owner.claimed.add(main.uuid.value);
     }
   }
 }
 
-const hasCard = (mac: MacAddress, reading: Board['reading']): boolean =>
+const hasMac = (mac: MacAddress, reading: Board['reading']): boolean =>
   reading !== undefined && identityMacs(reading.value).includes(mac);
 
 /** When the candidate was last inspected with this NIC or, failing that, last seen with it. */
 function timeOf(mac: MacAddress, { parts, claims }: Candidate): number {
   const reading = latest(parts, 'reading');
-  return (hasCard(mac, reading) ? reading?.at : claims.get(mac)?.last) ?? 0;
+  return (hasMac(mac, reading) ? reading?.at : claims.get(mac)?.last) ?? 0;
 }
 
 const lastOf = (all: readonly Candidate[], time: (candidate: Candidate) => number): Candidate | undefined =>
@@ -130,11 +138,11 @@ function machineOf(candidate: Candidate): Machine {
   const { parts, claims, disputed, claimed } = candidate;
   const macs = macsOf(candidate);
   const uuid = uuidOf(candidate);
-  const addresses = [...parts.map((part) => part.addresses).reduce(joinAddresses, new Map())];
+  const addresses = [...parts.map((part) => part.addresses).reduce(mergeAddresses, new Map())];
   const [address] = addresses[0] ?? [];
   const boot = latest(parts, 'boot')?.value;
   const reading = latest(parts, 'reading');
-  const answers = answersFor(parts);
+  const answers = respondersFor(parts);
   const live = answers[0]?.reading;
   const rivals = rivalsIn(answers);
   const conflicts = macs.flatMap((mac): MacConflict[] => {
@@ -159,8 +167,8 @@ function machineOf(candidate: Candidate): Machine {
   };
 }
 
-const answersFor = (parts: readonly Board[]): readonly Answer[] =>
-  liveAnswers(parts.map(({ answers }) => answers).reduce<Answers>(joinAnswers, new Map()));
+const respondersFor = (parts: readonly Board[]): readonly Responder[] =>
+  liveResponders(parts.map(({ answers }) => answers).reduce<Responders>(mergeResponders, new Map()));
 
 /** Prefers the UUID as Talos reports it. Firmware may use the other byte order, and a machine needs one stable name. */
 function uuidOf({ main, parts }: Candidate): string | undefined {

@@ -1,5 +1,5 @@
 import type { MacAddress } from '../values/mac-address.ts';
-import { isTellingUuid } from '../values/smbios-uuid.ts';
+import { isIdentifyingUuid } from '../values/smbios-uuid.ts';
 import type { Machine } from './machine.ts';
 import { machinesWithUuid, type Rack } from './rack.ts';
 
@@ -18,7 +18,7 @@ export function identityOf(machine: Machine, rack: Rack): Identity {
 function reasonAgainstUuid(machine: Machine, rack: Rack): string | undefined {
   const { uuid } = machine;
   if (uuid === undefined) return 'it reports no UUID';
-  if (!isTellingUuid(uuid)) return `its UUID ${uuid} is blank or a vendor default`;
+  if (!isIdentifyingUuid(uuid)) return `its UUID ${uuid} is blank or a vendor default`;
   // An inspected machine keeps its identity even if a boot request from another host claims its UUID.
   const mayBeIt = ({ lastReading }: Machine) => lastReading !== undefined || machine.lastReading === undefined;
   const others = machinesWithUuid(rack, uuid).filter((one) => one.id !== machine.id && mayBeIt(one));

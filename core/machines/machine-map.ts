@@ -1,13 +1,13 @@
-import { getText } from '../values/text-index.ts';
+import { getByKey } from '../values/text-index.ts';
 import { valuesOf } from '../values/vector.ts';
 import type { Machine, MachineId } from './machine.ts';
-import { machinesAt, type RackBook } from './rack-book.ts';
+import { machinesAt, type RackStore } from './rack-book.ts';
 
-/** A map view of the machines in a `RackBook`, keyed by id, without copying. */
+/** A map view of the machines in a `RackStore`, keyed by id, without copying. */
 export class MachineMap implements ReadonlyMap<MachineId, Machine> {
-  readonly #book: RackBook;
+  readonly #book: RackStore;
 
-  constructor(book: RackBook) {
+  constructor(book: RackStore) {
     this.#book = book;
   }
 
@@ -17,7 +17,7 @@ export class MachineMap implements ReadonlyMap<MachineId, Machine> {
 
   get(id: MachineId): Machine | undefined {
     const [mac = ''] = id.split('/');
-    return machinesAt(this.#book, getText(this.#book.machinesOfMac, mac)).find((machine) => machine.id === id);
+    return machinesAt(this.#book, getByKey(this.#book.machinesOfMac, mac)).find((machine) => machine.id === id);
   }
 
   has(id: MachineId): boolean {

@@ -151,13 +151,13 @@ export const machineReport = z.strictObject({
 });
 
 /** An address with a responder that could not be identified. */
-const strangerReport = z.strictObject({ address: text, reason: text });
+const unidentifiedReport = z.strictObject({ address: text, reason: text });
 
 export const machineListReport = z.strictObject({
   apiVersion: z.literal('rackwright.dev/v1alpha1'),
   kind: z.literal('MachineList'),
   items: z.array(machineReport),
-  unidentified: z.array(strangerReport),
+  unidentified: z.array(unidentifiedReport),
 });
 
 export type MachineReport = z.output<typeof machineReport>;

@@ -218,11 +218,11 @@ export interface TalosObservation {
 }
 
 /** Drivers of BMC USB network interfaces, which have the same MAC address on many boards. */
-const managementDrivers: ReadonlySet<string> = new Set(['cdc_eem', 'cdc_ether', 'cdc_ncm', 'cdc_subset', 'rndis_host']);
+const bmcDrivers: ReadonlySet<string> = new Set(['cdc_eem', 'cdc_ether', 'cdc_ncm', 'cdc_subset', 'rndis_host']);
 
 /** The MAC addresses that can identify a machine. */
 export const identityMacs = ({ links }: Pick<TalosObservation, 'links'>): readonly MacAddress[] =>
-  links.filter(({ isPhysical, driver = '' }) => isPhysical && !managementDrivers.has(driver)).map(({ mac }) => mac);
+  links.filter(({ isPhysical, driver = '' }) => isPhysical && !bmcDrivers.has(driver)).map(({ mac }) => mac);
 
 /** A MAC address that other responding machines also have, because a NIC was moved or the address was cloned. */
 export interface MacConflict {

@@ -1,21 +1,21 @@
 import type { MacAddress } from '../values/mac-address.ts';
-import { getText } from '../values/text-index.ts';
-import { answersOf, silenceAt } from './answer.ts';
+import { getByKey } from '../values/text-index.ts';
+import { markUnreachable, respondersOf } from './answer.ts';
 import { type Board, boardKeyOf } from './board.ts';
 import { type BootSighting, identityMacs, type Machine, type MachineId, type TalosObservation } from './machine.ts';
 import { MachineMap } from './machine-map.ts';
 import {
-  boardsAround,
+  addBoard,
   boardsAt,
   boardsWith,
-  emptyBook,
-  forget,
-  forgetClaim,
+  connectedBoards,
+  emptyStore,
+  evictOldestClaim,
   machinesAt,
-  type RackBook,
+  type RackStore,
+  rederiveMachines,
+  removeBoards,
   replaceBoard,
-  settle,
-  tell,
 } from './rack-book.ts';
 
 /**
@@ -42,7 +42,7 @@ export type KnownMachine = Pick<Machine, 'macs' | 'uuid' | 'address' | 'addresse
 export interface Rack {
   readonly machines: ReadonlyMap<MachineId, Machine>;
   /** The store that the machines are derived from; absent for a rack built by hand. */
-  readonly book?: RackBook;
+  readonly book?: RackStore;
 }
 
 /**
@@ -51,23 +51,23 @@ export interface Rack {
  * The result does not depend on the order of facts, provided that their times differ.
  */
 export function observe(rack: Rack, fact: Fact): Rack {
-  const book = rack.book ?? emptyBook;
+  const book = rack.book ?? emptyStore;
   const at = fact.at ?? book.latest + 1;
-  if (fact.kind === 'silent') return fallSilent(book, rack, fact, at);
-  const said = boardOf(fact, at, book.slots);
-  if (said.claims.size === 0) return rack;
-  const told = tell({ ...book, latest: Math.max(book.latest, at) }, said);
-  return rackOf(settle(forgetClaim(told, said), said));
+  if (fact.kind === 'silent') return applyUnreachable(book, rack, fact, at);
+  const reported = boardOf(fact, at, book.slots);
+  if (reported.claims.size === 0) return rack;
+  const updated = addBoard({ ...book, latest: Math.max(book.latest, at) }, reported);
+  return rackOf(rederiveMachines(evictOldestClaim(updated, reported), reported));
 }
 
 /** Removes all facts about the machines with these MAC addresses. */
 export const forgetMachines = (rack: Rack, macs: readonly MacAddress[]): Rack =>
-  rack.book === undefined ? rack : rackOf(forget(rack.book, macs));
+  rack.book === undefined ? rack : rackOf(removeBoards(rack.book, macs));
 
 export function machineWithMac(rack: Rack, mac: MacAddress): Machine | undefined {
   const { book } = rack;
   if (book === undefined) return rack.machines.values().find((machine) => machine.macs.includes(mac));
-  return machinesAt(book, getText(book.machinesOfMac, mac)).reduce<Machine | undefined>(
+  return machinesAt(book, getByKey(book.machinesOfMac, mac)).reduce<Machine | undefined>(
     (last, other) => ((other.lastSeen ?? 0) >= (last?.lastSeen ?? 0) ? other : last),
     undefined,
   );
@@ -81,22 +81,22 @@ export function machinesWithUuid(rack: Rack, uuid: string): readonly Machine[] {
   const { book } = rack;
   // Placeholder UUIDs are not indexed.
   if (book === undefined || key === '') return [...rack.machines.values()].filter(isThis);
-  return machinesAt(book, getText(book.machinesOfUuid, key));
+  return machinesAt(book, getByKey(book.machinesOfUuid, key));
 }
 
 /** The machines connected to these MAC addresses. Excludes those that only share a UUID, which may be thousands. */
-export function machinesJoined(rack: Rack, macs: readonly MacAddress[]): readonly Machine[] {
+export function connectedMachines(rack: Rack, macs: readonly MacAddress[]): readonly Machine[] {
   const { book } = rack;
   if (book === undefined) return [...rack.machines.values()];
-  const slots = boardsAround(book, macs).map(({ slot }) => slot);
+  const slots = connectedBoards(book, macs).map(({ slot }) => slot);
   return machinesAt(book, slots);
 }
 
 /**
  * The machines that a fact about these MAC addresses can affect: those connected to them and those with the same UUID.
  */
-export function machinesAround(rack: Rack, macs: readonly MacAddress[]): readonly Machine[] {
-  const around = machinesJoined(rack, macs);
+export function affectedMachines(rack: Rack, macs: readonly MacAddress[]): readonly Machine[] {
+  const around = connectedMachines(rack, macs);
   const alike = around.flatMap(({ uuid }) => (boardKeyOf(uuid) === '' ? [] : machinesWithUuid(rack, uuid ?? '')));
   return [...new Set([...around, ...alike])];
 }
@@ -117,7 +117,7 @@ export function macsOfFact(fact: Fact, rack: Rack): readonly MacAddress[] {
 }
 
 /** Time of the latest fact. */
-export const latestOf = ({ book }: Rack): number => book?.latest ?? 0;
+export const latestFactTime = ({ book }: Rack): number => book?.latest ?? 0;
 
 function boardOf(fact: Exclude<Fact, { kind: 'silent' }>, at: number, slot: number): Board {
   const board = (macs: readonly MacAddress[], uuid: string | undefined, more: Partial<Board>, first = at): Board => ({
@@ -139,7 +139,7 @@ function boardOf(fact: Exclude<Fact, { kind: 'silent' }>, at: number, slot: numb
       return board(identityMacs(observation), observation.uuid, {
         reading: { at, value: observation },
         readSince: at,
-        answers: answersOf(observation, since, at),
+        answers: respondersOf(observation, since, at),
         addresses: new Map([[observation.address, at]]),
       });
     }
@@ -158,18 +158,18 @@ function boardOf(fact: Exclude<Fact, { kind: 'silent' }>, at: number, slot: numb
   }
 }
 
-function fallSilent(book: RackBook, rack: Rack, { id, address }: Fact & { kind: 'silent' }, at: number): Rack {
+function applyUnreachable(book: RackStore, rack: Rack, { id, address }: Fact & { kind: 'silent' }, at: number): Rack {
   const macs = rack.machines.get(id)?.macs ?? [];
-  let told: RackBook = { ...book, latest: Math.max(book.latest, at) };
+  let updated: RackStore = { ...book, latest: Math.max(book.latest, at) };
   for (const board of boardsAt(book, boardsWith(book, macs))) {
-    const silent: Board = { ...board, answers: silenceAt(board.answers, address, at) };
-    told = settle(replaceBoard(told, silent), silent);
+    const silent: Board = { ...board, answers: markUnreachable(board.answers, address, at) };
+    updated = rederiveMachines(replaceBoard(updated, silent), silent);
   }
-  return rackOf(told);
+  return rackOf(updated);
 }
 
-function rackOf(book: RackBook): Rack {
+function rackOf(book: RackStore): Rack {
   return { machines: new MachineMap(book), book };
 }
 
-export const emptyRack: Rack = rackOf(emptyBook);
+export const emptyRack: Rack = rackOf(emptyStore);

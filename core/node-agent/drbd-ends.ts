@@ -15,7 +15,7 @@ const peer = z.object({
  * The state of a resource on one node, read from DRBD itself. LINSTOR has been observed to report a StandAlone
  * connection as Connected.
  */
-const drbdEnd = z.object({
+const drbdResourceState = z.object({
   resource: z.string(),
   role: z.string(),
   /** Intentionally diskless. */
@@ -23,8 +23,11 @@ const drbdEnd = z.object({
   isUpToDate: z.boolean(),
   peers: z.array(peer),
 });
-export type DrbdEnd = z.infer<typeof drbdEnd>;
+export type DrbdResourceState = z.infer<typeof drbdResourceState>;
 
 /** The response to `listen` and `link`. */
-export const endsAnswer = z.object({ ends: z.array(drbdEnd).readonly(), obstacles: z.array(z.string()).readonly() });
-export type EndsAnswer = z.infer<typeof endsAnswer>;
+export const drbdResponse = z.object({
+  ends: z.array(drbdResourceState).readonly(),
+  obstacles: z.array(z.string()).readonly(),
+});
+export type DrbdResponse = z.infer<typeof drbdResponse>;

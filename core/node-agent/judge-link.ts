@@ -1,13 +1,16 @@
-import type { DrbdEnd } from './drbd-ends.ts';
-import type { Link } from './protocol.ts';
+import type { DrbdResourceState } from './drbd-ends.ts';
+import type { LinkCommand } from './protocol.ts';
 
 /**
  * Lists why a `link` command must not run, based on the state of its own node. Evaluated during planning and again on
  * the node.
  */
-export function judgeLink({ role, peers }: DrbdEnd, { how, peers: named }: Link): readonly string[] {
-  const strangers = named.filter((name) => peers.every((peer) => peer.name !== name));
-  if (strangers.length > 0) return [`the resource has no peer ${strangers.join(', ')}`];
+export function validateLinkCommand(
+  { role, peers }: DrbdResourceState,
+  { how, peers: named }: LinkCommand,
+): readonly string[] {
+  const unknownPeers = named.filter((name) => peers.every((peer) => peer.name !== name));
+  if (unknownPeers.length > 0) return [`the resource has no peer ${unknownPeers.join(', ')}`];
   if (how === 'connect') return [];
   if (role !== 'Secondary') return [`the resource is ${role}: stop the pod that uses it`];
   if (how === 'restart')

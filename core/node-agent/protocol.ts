@@ -8,13 +8,13 @@ export type DiskName = z.infer<typeof diskName>;
 const disks = z.array(diskName).min(1);
 
 /** A name that cannot be mistaken for a command-line option. */
-const word = z.string().regex(/^\w[\w.-]*$/);
+const safeName = z.string().regex(/^\w[\w.-]*$/);
 
 /** A pool on its node. `group` is the volume group or ZFS pool; `volume` is the LVM thin pool inside it. */
 const nodePool = z.strictObject({
   kind: poolKind,
-  group: word,
-  volume: word,
+  group: safeName,
+  volume: safeName,
   mirror: z.boolean().optional(),
   /** OpenEBS provisions its volumes instead of LINSTOR. */
   isLocal: z.boolean().optional(),
@@ -23,14 +23,14 @@ export type NodePool = z.infer<typeof nodePool>;
 
 /** `connect` and `restart` lose no data. `discard` drops the changes that only this node has. */
 const link = z.strictObject({
-  resource: word,
-  peers: z.array(word).min(1),
+  resource: safeName,
+  peers: z.array(safeName).min(1),
   how: z.enum(['connect', 'restart', 'discard']),
 });
-export type Link = z.infer<typeof link>;
+export type LinkCommand = z.infer<typeof link>;
 
 /** A node agent command, passed as JSON in its only argument. Field names and values are a released protocol. */
-export const order = z.discriminatedUnion('do', [
+export const nodeCommand = z.discriminatedUnion('do', [
   /** Reports the contents of these disks and what prevents wiping them. Read-only. */
   z.strictObject({ do: z.literal('look'), disks }),
   /**
@@ -53,9 +53,9 @@ export const order = z.discriminatedUnion('do', [
   /** Reports disk and memory health and the state of DRBD and LVM. */
   z.strictObject({ do: z.literal('examine') }),
 ]);
-export type Order = z.infer<typeof order>;
+export type NodeCommand = z.infer<typeof nodeCommand>;
 
-const heldDisk = z.object({
+const diskContents = z.object({
   name: diskName,
   path: z.string(),
   sizeBytes: z.number(),
@@ -67,15 +67,15 @@ const heldDisk = z.object({
   groups: z.array(z.string()).readonly(),
   lastUse: z.string().optional(),
 });
-export type HeldDisk = z.infer<typeof heldDisk>;
+export type DiskContents = z.infer<typeof diskContents>;
 
 /** The response to `look` and `empty`: the state of the disks after the command. */
-export const disksAnswer = z.object({
-  disks: z.array(heldDisk).readonly(),
+export const disksResponse = z.object({
+  disks: z.array(diskContents).readonly(),
   /** Why the disks cannot be wiped or were not wiped. Empty on success. */
   obstacles: z.array(z.string()).readonly(),
 });
-export type DisksAnswer = z.infer<typeof disksAnswer>;
+export type DisksResponse = z.infer<typeof disksResponse>;
 
 const poolDisk = z.object({
   path: z.string(),
@@ -86,7 +86,7 @@ const poolDisk = z.object({
 export type PoolDisk = z.infer<typeof poolDisk>;
 
 /** The response to `compare` and `arrange`: the disks still to add (`taken`) and to remove (`given`). */
-export const poolAnswer = z.object({
+export const poolResponse = z.object({
   taken: z.array(poolDisk).readonly(),
   given: z.array(poolDisk).readonly(),
   /** Present while the pool is missing a disk. Lists the mirrored volumes that still lack a leg. */
@@ -95,11 +95,11 @@ export const poolAnswer = z.object({
   hasIdleDisk: z.boolean().optional(),
   obstacles: z.array(z.string()).readonly(),
 });
-export type PoolAnswer = z.infer<typeof poolAnswer>;
+export type PoolResponse = z.infer<typeof poolResponse>;
 
 /** The response to `survey` and `make`. `fresh` means that the pool uses exactly these disks and has no volumes. */
-export const surveyAnswer = z.object({
+export const surveyResponse = z.object({
   state: z.enum(['absent', 'fresh', 'used']),
   obstacles: z.array(z.string()).readonly(),
 });
-export type SurveyAnswer = z.infer<typeof surveyAnswer>;
+export type SurveyResponse = z.infer<typeof surveyResponse>;

@@ -1,6 +1,6 @@
 import { type Fault, faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
-import { askGates } from './gate.ts';
+import { evaluateGates } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
 export interface PlanCheck {
@@ -20,7 +20,7 @@ export async function checkPlan(plan: Plan, journal: Journal, signal: AbortSigna
         const verdict = await step.check(journal.pastOf(step.id), signal);
         if (verdict.kind !== 'done') open.push(step.id);
         if (verdict.kind !== 'todo') return;
-        const gate = await askGates(step.gates ?? [], verdict.found, signal);
+        const gate = await evaluateGates(step.gates ?? [], verdict.found, signal);
         if (gate.kind === 'stop') faults.push({ step, fault: gate.fault });
       } catch (thrown) {
         const fault = faultFrom(thrown);

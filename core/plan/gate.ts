@@ -9,7 +9,7 @@ export interface Overridden {
   readonly reason: string;
 }
 
-export type GateAnswer =
+export type GateVerdict =
   | { readonly kind: 'pass'; readonly overridden?: readonly Overridden[] }
   /** The gate may pass later without intervention. `isPatient`: wait indefinitely, with the step timeout suspended. */
   | { readonly kind: 'wait'; readonly reason: string; readonly isPatient?: true }
@@ -33,26 +33,26 @@ export interface Gate<Found = unknown> {
    * Earlier steps of the same plan establish the condition, so a result before they run is meaningless and not shown.
    */
   readonly holdsLater?: true;
-  /** `found` is the result of the step's latest check. A thrown fault also counts as a result; see `askGates`. */
-  readonly check: (found: Found, signal: AbortSignal) => Promise<GateAnswer>;
+  /** `found` is the result of the step's latest check. A thrown fault also counts as a result; see `evaluateGates`. */
+  readonly check: (found: Found, signal: AbortSignal) => Promise<GateVerdict>;
 }
 
-export const pass: GateAnswer = { kind: 'pass' };
-export const wait = (reason: string): GateAnswer => ({ kind: 'wait', reason });
-export const stop = (fault: Fault): GateAnswer => ({ kind: 'stop', fault });
+export const pass: GateVerdict = { kind: 'pass' };
+export const wait = (reason: string): GateVerdict => ({ kind: 'wait', reason });
+export const stop = (fault: Fault): GateVerdict => ({ kind: 'stop', fault });
 
 /**
  * Evaluates gates in order, up to the first that does not pass. An environment fault means wait; any other fault means
  * stop.
  */
-export async function askGates<Found>(
+export async function evaluateGates<Found>(
   gates: readonly Gate<Found>[],
   found: Found,
   signal: AbortSignal,
-): Promise<GateAnswer> {
+): Promise<GateVerdict> {
   const overridden: Overridden[] = [];
   for (const gate of gates) {
-    const answer = await gate.check(found, signal).catch((thrown: unknown): GateAnswer => {
+    const answer = await gate.check(found, signal).catch((thrown: unknown): GateVerdict => {
       const fault = faultFrom(thrown);
       return fault.kind === 'environment' ? wait(fault.message) : stop(fault);
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { askGates, type Gate, wait } from './gate.ts';
+import { evaluateGates, type Gate, wait } from './gate.ts';
 import { ensureOverridable, overrideGates } from './override-gates.ts';
 import { type Step, todo } from './step.ts';
 
@@ -17,11 +17,11 @@ const step: Step = {
 describe('gate override', () => {
   it('passes the gate and records its objection and the reason', async () => {
     const [own, other] = overrideGates([step], new Map([['neighbours', 'node-9 is scrap']]))[0]?.gates ?? [];
-    expect(await askGates([own!], undefined, signal)).toEqual({
+    expect(await evaluateGates([own!], undefined, signal)).toEqual({
       kind: 'pass',
       overridden: [{ check: 'neighbours', says: 'neighbours is not well', reason: 'node-9 is scrap' }],
     });
-    expect(await askGates([other!], undefined, signal)).toMatchObject({ kind: 'wait' });
+    expect(await evaluateGates([other!], undefined, signal)).toMatchObject({ kind: 'wait' });
   });
 
   it('has no effect on a final gate and is rejected before the run starts', async () => {
@@ -29,6 +29,6 @@ describe('gate override', () => {
     expect(() => ensureOverridable([step], overrides)).toThrow('--override etcd: this gate cannot be overridden');
     expect(() => ensureOverridable([step], new Map([['typo', 'x']]))).toThrow('no such gate');
     const [, etcd] = overrideGates([step], overrides)[0]?.gates ?? [];
-    expect(await askGates([etcd!], undefined, signal)).toMatchObject({ kind: 'wait' });
+    expect(await evaluateGates([etcd!], undefined, signal)).toMatchObject({ kind: 'wait' });
   });
 });

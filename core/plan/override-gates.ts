@@ -1,5 +1,5 @@
 import { defineFault } from '../fault.ts';
-import { askGates, type Gate } from './gate.ts';
+import { evaluateGates, type Gate } from './gate.ts';
 import type { PlanView } from './plan-view.ts';
 import type { Plan } from './step.ts';
 
@@ -45,7 +45,7 @@ function withReason(gate: Gate, reason: string | undefined): Gate {
   return {
     ...gate,
     async check(found, signal) {
-      const answer = await askGates([gate], found, signal);
+      const answer = await evaluateGates([gate], found, signal);
       if (answer.kind === 'pass') return answer;
       const says = answer.kind === 'wait' ? answer.reason : answer.fault.message;
       return { kind: 'pass', overridden: [{ check: gate.id, says, reason }] };

@@ -5,7 +5,7 @@ import type { Event } from '../event.ts';
 import { defineFault } from '../fault.ts';
 import { Journal } from '../journal/journal.ts';
 import { minutes, seconds } from '../values/millis.ts';
-import { type Gate, type GateAnswer, pass, stop, wait } from './gate.ts';
+import { type Gate, type GateVerdict, pass, stop, wait } from './gate.ts';
 import { runPlan } from './run-plan.ts';
 import { blocked, defineStep, done, type Plan, type Step, todo } from './step.ts';
 
@@ -326,7 +326,7 @@ describe('runPlan', () => {
   it('evaluates gates right before each apply with the check result, and journals the start only if all pass', async () => {
     const { step, run, world, journal, events } = await site();
     const asked: string[] = [];
-    const gate = (id: string, answers: GateAnswer[]): Gate<number> => ({
+    const gate = (id: string, answers: GateVerdict[]): Gate<number> => ({
       id,
       title: id,
       check: async (found) => {
@@ -358,7 +358,7 @@ describe('runPlan', () => {
 
   it('fails a step with the fault of a gate, and lets a later run start it even if it is a once step', async () => {
     const { step, run, applied, journal } = await site();
-    const gates = (answer: GateAnswer) => [{ id: 'quorum', title: 'A majority is left', check: async () => answer }];
+    const gates = (answer: GateVerdict) => [{ id: 'quorum', title: 'A majority is left', check: async () => answer }];
     const { failed } = await run([step('wipe', [], { once: true, gates: gates(stop(refused(undefined))) })]);
     expect([failed[0]?.fault.code, journal.pastOf('wipe').uncertain, applied]).toEqual(['test/refused', false, []]);
     await run([step('wipe', [], { once: true, gates: gates(pass) })]);

@@ -2,7 +2,7 @@ import { type Fault, faultFrom, viewOf } from '../fault.ts';
 import { planImpossible } from './plan-faults.ts';
 import { namesOf, runStep, type StepRun } from './run-step.ts';
 import type { Plan, Step } from './step.ts';
-import { takeTurns } from './take-turns.ts';
+import { createConcurrencySlots } from './take-turns.ts';
 
 export interface PlanRun extends Omit<StepRun, 'turns'> {
   readonly plan: Plan;
@@ -27,7 +27,7 @@ export async function runPlan(run: PlanRun): Promise<PlanResult> {
   const done: string[] = [];
   const failed: { step: Step; fault: Fault }[] = [];
   const held: string[] = [];
-  const turns = takeTurns();
+  const turns = createConcurrencySlots();
 
   const finish = async (step: Step, before: readonly Promise<boolean>[]): Promise<boolean> => {
     const results = await Promise.all(before);

@@ -5,7 +5,7 @@ import type { Gate } from './gate.ts';
 export type Memory = Readonly<Record<string, string>>;
 
 /** The history of a step in the journal, across all runs. */
-export interface StepPast {
+export interface StepHistory {
   /** The step was started and its outcome is unknown. */
   readonly uncertain: boolean;
   /** A check has confirmed it as done at some point. */
@@ -14,7 +14,7 @@ export interface StepPast {
   readonly memory?: Memory;
 }
 
-interface Remark {
+interface TodoOptions {
   readonly memory?: Memory;
   /** An earlier start provably had no effect, so even a `once` step may start again. */
   readonly untouched?: boolean;
@@ -23,7 +23,7 @@ interface Remark {
 /** The result of `check`, which only reads. `found` is passed to the gates and to `apply`. */
 export type Verdict<Found = unknown> =
   | { readonly kind: 'done' }
-  | ({ readonly kind: 'todo'; readonly reason: string; readonly found: Found } & Remark)
+  | ({ readonly kind: 'todo'; readonly reason: string; readonly found: Found } & TodoOptions)
   /** `endsIn`: time until the step unblocks, if known. The next check happens no later than that. */
   | { readonly kind: 'blocked'; readonly reason: string; readonly endsIn?: Millis };
 
@@ -46,7 +46,7 @@ export interface Step<Found = unknown> {
   readonly once?: true;
   /** Concurrency limit for all steps with the same `of`. Queued steps do not time out. */
   readonly turn?: { readonly of: string; readonly limit: number };
-  readonly check: (past: StepPast, signal: AbortSignal) => Promise<Verdict<Found>>;
+  readonly check: (past: StepHistory, signal: AbortSignal) => Promise<Verdict<Found>>;
   /** Further preconditions, evaluated in order right before each `apply`. */
   readonly gates?: readonly Gate<Found>[];
   /** `signal` aborts only on the second interrupt. */
@@ -61,8 +61,8 @@ export const defineStep = <Found>(step: Step<Found>): Step => step as Step;
 export const done: Verdict<never> = { kind: 'done' };
 export const blocked = (reason: string): Verdict<never> => ({ kind: 'blocked', reason });
 
-export function todo(reason: string, more?: Remark): Verdict<undefined>;
-export function todo<Found>(reason: string, more: Remark & { readonly found: Found }): Verdict<Found>;
-export function todo(reason: string, more: Remark & { readonly found?: unknown } = {}): Verdict {
+export function todo(reason: string, more?: TodoOptions): Verdict<undefined>;
+export function todo<Found>(reason: string, more: TodoOptions & { readonly found: Found }): Verdict<Found>;
+export function todo(reason: string, more: TodoOptions & { readonly found?: unknown } = {}): Verdict {
   return { kind: 'todo', reason, found: undefined, ...more };
 }

@@ -3,12 +3,12 @@ import { minutes } from '../values/millis.ts';
 import { pass, wait } from './gate.ts';
 import { overrideGates } from './override-gates.ts';
 import { done, type Plan, todo } from './step.ts';
-import { gather, surveyGates } from './survey-gates.ts';
+import { groupGateResults, previewGates } from './survey-gates.ts';
 
 it('groups identical results across machines, worst first', () => {
   const neighbours = { id: 'neighbours', title: 'All other nodes are Ready' };
   const away = wait('Node node-9: NodeStatusUnknown');
-  const results = gather([
+  const results = groupGateResults([
     { gate: neighbours, machine: 'node-9', answer: pass },
     ...['cp-1', 'cp-2'].map((machine) => ({ gate: neighbours, machine, answer: away })),
   ]);
@@ -30,7 +30,7 @@ it('evaluates all gates of pending steps and none of done or started steps', asy
     check: async () => (id === 'done' ? done : todo('')),
   }));
   const journal = { pastOf: (id: string) => ({ uncertain: id === 'begun', confirmed: false }) };
-  expect(await surveyGates(plan, journal, new AbortController().signal)).toMatchObject([
+  expect(await previewGates(plan, journal, new AbortController().signal)).toMatchObject([
     { gate: 'wait', machines: ['open'], says: 'b is away' },
     { gate: 'pass', machines: ['open'] },
   ]);
@@ -39,7 +39,7 @@ it('evaluates all gates of pending steps and none of done or started steps', asy
 const away = { id: 'neighbours', title: '', check: async () => wait('b is away') };
 const step = { id: 'a', title: '', after: [], timeout: minutes(1), gates: [away], check: async () => todo('') };
 const survey = (plan: Plan) =>
-  surveyGates(plan, { pastOf: () => ({ uncertain: false, confirmed: false }) }, new AbortController().signal);
+  previewGates(plan, { pastOf: () => ({ uncertain: false, confirmed: false }) }, new AbortController().signal);
 
 it('does not report an unreadable machine as passing its gates', async () => {
   const [result] = await survey([{ ...step, check: () => Promise.reject(new Error('no route')) }]);

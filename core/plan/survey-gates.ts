@@ -1,6 +1,6 @@
 import { faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
-import { askGates, type Gate, type GateAnswer, wait } from './gate.ts';
+import { evaluateGates, type Gate, type GateVerdict, wait } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
 /** The current result of one gate, for all machines with the same result. A stable format, printed by `-o json`. */
@@ -17,14 +17,14 @@ export interface GateResult {
   readonly isFinal: boolean;
 }
 
-export interface Answered {
+export interface EvaluatedGate {
   readonly gate: Pick<Gate, 'id' | 'title' | 'hint' | 'isFinal'>;
   readonly machine: string;
-  readonly answer: GateAnswer;
+  readonly answer: GateVerdict;
 }
 
 /** A placeholder result for a machine that could not be read, so that its gates do not appear to pass. */
-export const notAsked = (machine: string, thrown: unknown): Answered => ({
+export const unreachableGateResult = (machine: string, thrown: unknown): EvaluatedGate => ({
   gate: {
     id: 'answers',
     title: 'Machine is reachable and reports its state',
@@ -39,36 +39,45 @@ export const notAsked = (machine: string, thrown: unknown): Answered => ({
  * Previews all gates of a plan, without stopping at the first objection. It changes and blocks nothing: only the
  * evaluation right before `apply` counts. Steps that are done, started or blocked have no results.
  */
-export async function surveyGates(
+export async function previewGates(
   plan: Plan,
   journal: Pick<Journal, 'pastOf'>,
   signal: AbortSignal,
 ): Promise<readonly GateResult[]> {
-  const ask = async ({ id, machine = id, check, gates: all = [] }: Step): Promise<readonly Answered[]> => {
+  const evaluateStep = async ({
+    id,
+    machine = id,
+    check,
+    gates: all = [],
+  }: Step): Promise<readonly EvaluatedGate[]> => {
     const gates = all.filter(({ holdsLater }) => !holdsLater);
     const past = journal.pastOf(id);
     if (gates.length === 0 || past.uncertain) return [];
-    const verdict = await check(past, signal).catch((thrown: unknown) => notAsked(machine, thrown));
+    const verdict = await check(past, signal).catch((thrown: unknown) => unreachableGateResult(machine, thrown));
     if ('answer' in verdict) return [verdict];
     if (verdict.kind !== 'todo') return [];
     return Promise.all(
-      gates.map(async (gate) => ({ gate, machine, answer: await askGates([gate], verdict.found, signal) })),
+      gates.map(async (gate) => ({ gate, machine, answer: await evaluateGates([gate], verdict.found, signal) })),
     );
   };
-  return gather((await Promise.all(plan.map(ask))).flat());
+  return groupGateResults((await Promise.all(plan.map(evaluateStep))).flat());
 }
 
-const worst = ['stop', 'wait', 'pass'] as const;
+const statusOrder = ['stop', 'wait', 'pass'] as const;
 
-const saidBy = (answer: GateAnswer) => {
+const describeVerdict = (answer: GateVerdict) => {
   if (answer.kind === 'stop') return { says: answer.fault.message, hint: answer.fault.remedy };
   const says = answer.kind === 'wait' ? answer.reason : answer.overridden?.[0]?.says;
   return says === undefined ? {} : { says };
 };
 
 /** Groups machines with the same gate result, worst first. */
-export const gather = (all: readonly Answered[]): readonly GateResult[] =>
-  [...Map.groupBy(all, ({ gate, answer }) => JSON.stringify([gate.id, answer.kind, saidBy(answer).says])).values()]
+export const groupGateResults = (all: readonly EvaluatedGate[]): readonly GateResult[] =>
+  [
+    ...Map.groupBy(all, ({ gate, answer }) =>
+      JSON.stringify([gate.id, answer.kind, describeVerdict(answer).says]),
+    ).values(),
+  ]
     .flatMap((alike) =>
       alike.slice(0, 1).map(({ gate, answer }) => ({
         gate: gate.id,
@@ -77,7 +86,7 @@ export const gather = (all: readonly Answered[]): readonly GateResult[] =>
         machines: [...new Set(alike.map(({ machine }) => machine))],
         isFinal: gate.isFinal === true,
         ...(answer.kind === 'wait' && gate.hint !== undefined ? { hint: gate.hint } : {}),
-        ...saidBy(answer),
+        ...describeVerdict(answer),
       })),
     )
-    .toSorted((one, other) => worst.indexOf(one.status) - worst.indexOf(other.status));
+    .toSorted((one, other) => statusOrder.indexOf(one.status) - statusOrder.indexOf(other.status));

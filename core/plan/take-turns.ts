@@ -1,22 +1,22 @@
 import type { Step } from './step.ts';
 
 /** Tracks which steps hold a slot of a shared concurrency limit. */
-export interface Turns {
+export interface ConcurrencySlots {
   /**
-   * Acquires a slot until `giveBack`; false if none is free. `isUnderWay`: the step started earlier and always gets
+   * Acquires a slot until `releaseSlot`; false if none is free. `isUnderWay`: the step started earlier and always gets
    * one.
    */
   take(step: Step, isUnderWay: boolean): boolean;
-  giveBack(step: Step): void;
+  releaseSlot(step: Step): void;
   /** The status message for a queued step. */
   reason(step: Step): string;
 }
 
-export function takeTurns(): Turns {
-  const underWay = new Map<string, Set<string>>();
+export function createConcurrencySlots(): ConcurrencySlots {
+  const inProgress = new Map<string, Set<string>>();
   const sharing = (of: string) => {
-    const found = underWay.get(of) ?? new Set();
-    underWay.set(of, found);
+    const found = inProgress.get(of) ?? new Set();
+    inProgress.set(of, found);
     return found;
   };
   return {
@@ -27,7 +27,7 @@ export function takeTurns(): Turns {
       those.add(id);
       return true;
     },
-    giveBack({ id, turn }) {
+    releaseSlot({ id, turn }) {
       if (turn !== undefined) sharing(turn.of).delete(id);
     },
     reason: ({ turn }) => `queued: ${turn?.limit ?? 0} at a time`,

@@ -1,11 +1,11 @@
 import { checkOverlaps, checkPorts, checkSubnet, checkUniqueness } from './checks/check-addresses.ts';
 import { checkBoot } from './checks/check-boot.ts';
-import { checkBootWay } from './checks/check-boot-way.ts';
+import { checkBootMethod } from './checks/check-boot-way.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
 import { checkPower } from './checks/check-power.ts';
 import { checkPools, checkStorageSettings } from './checks/check-storage.ts';
 import { checkVersions } from './checks/check-versions.ts';
-import type { Refuse } from './checks/refuse.ts';
+import type { ReportIssue } from './checks/refuse.ts';
 import { rackShape } from './rack-spec.ts';
 import { resolveClasses } from './resolve-classes.ts';
 
@@ -17,7 +17,7 @@ const checks = [
   checkOverlaps,
   checkPorts,
   checkBoot,
-  checkBootWay,
+  checkBootMethod,
   checkUniqueness,
   checkClasses,
   checkControlPlane,
@@ -34,7 +34,7 @@ const checks = [
  */
 export const rackSpecSchema = rackShape
   .superRefine((spec, context) => {
-    const refuse: Refuse = (path, message) => {
+    const refuse: ReportIssue = (path, message) => {
       context.addIssue({ code: 'custom', path: [...path], message });
     };
     for (const check of checks) check(spec, refuse);

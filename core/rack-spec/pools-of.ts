@@ -1,10 +1,10 @@
-import type { DiskWish } from './keys/disk-selector.ts';
-import { type MachineStorage, type PoolKind, usualPool } from './keys/storage.ts';
+import type { DiskMatch } from './keys/disk-selector.ts';
+import { defaultPool, type MachineStorage, type PoolKind } from './keys/storage.ts';
 
 export interface PoolSpec {
   readonly name: string;
   readonly kind: PoolKind;
-  readonly disks: readonly DiskWish[];
+  readonly disks: readonly DiskMatch[];
   readonly mirror: boolean;
 }
 
@@ -15,8 +15,8 @@ export interface PoolOwner {
 }
 
 /** The pool formed by the bare selectors under `storage`. */
-export const barePool = (disks: readonly DiskWish[]): PoolSpec => ({
-  name: usualPool,
+export const barePool = (disks: readonly DiskMatch[]): PoolSpec => ({
+  name: defaultPool,
   kind: 'lvm-thin',
   disks,
   mirror: false,
@@ -31,12 +31,12 @@ export function poolsOf({ storage = [], pools }: PoolOwner): readonly PoolSpec[]
 }
 
 /** Whether it declares pools explicitly, rather than only bare selectors. */
-export const namesPools = ({ storage = [], pools }: PoolOwner): boolean =>
+export const declaresPools = ({ storage = [], pools }: PoolOwner): boolean =>
   pools !== undefined || storage.some((one) => 'disks' in one);
 
 /** Names a per-pool resource: `replicated` for the default pool, `replicated-fast` for the pool `fast`. */
 export const forPool = (name: string, pool: string, joint = '-'): string =>
-  pool === usualPool ? name : `${name}${joint}${pool}`;
+  pool === defaultPool ? name : `${name}${joint}${pool}`;
 
 /** The volume group or ZFS pool that backs a pool. The prefix avoids collisions with others on the machine. */
 export const groupOf = (driver: 'linstor' | 'local', pool: string): string => `${driver}_${pool}`;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { backupSettings } from './keys/backups.ts';
 import { bootSettings, type MachineBoot } from './keys/boot.ts';
 import { type ConfigPatchSpec, layeredPatches } from './keys/config-patch.ts';
-import type { DiskSelector, DiskWish } from './keys/disk-selector.ts';
+import type { DiskMatch, DiskSelector } from './keys/disk-selector.ts';
 import { fluxSource } from './keys/flux-source.ts';
 import { agentSettings, alertSettings, hook } from './keys/hooks.ts';
 import { type FailureDomain, type MachineEntry, machineClass, machineEntry, type Role } from './keys/machine-entry.ts';
@@ -123,7 +123,7 @@ export interface MachineSpec {
   /** The machine was selected by its class and is not listed in the rack file. */
   readonly isChosen?: true;
   /** The disks of all its pools. */
-  readonly storage?: readonly DiskWish[] | undefined;
+  readonly storage?: readonly DiskMatch[] | undefined;
   /** Set only if the rack file declares pools explicitly; use `poolsOf`. */
   readonly pools?: readonly PoolSpec[] | undefined;
   readonly network?: MachineNetwork | undefined;
@@ -147,6 +147,6 @@ export interface RackSpec extends Omit<RackFileSpec, 'machines'> {
 
 export type FluxSource = NonNullable<RackSpec['flux']['source']>;
 export type { ConfigPatchSpec } from './keys/config-patch.ts';
-export type { DiskSelector, DiskWish } from './keys/disk-selector.ts';
+export type { DiskMatch, DiskSelector } from './keys/disk-selector.ts';
 export type { ClassSpec } from './keys/machine-entry.ts';
 export type { BondSpec, LinkSelector, MachineNetwork } from './keys/machine-network.ts';

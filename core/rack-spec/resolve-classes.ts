@@ -1,6 +1,6 @@
-import type { DiskWish } from './keys/disk-selector.ts';
+import type { DiskMatch } from './keys/disk-selector.ts';
 import type { ClassSpec, MachineEntry, Role } from './keys/machine-entry.ts';
-import { namesPools, poolsOf } from './pools-of.ts';
+import { declaresPools, poolsOf } from './pools-of.ts';
 import type { MachineSpec, RackFileSpec, RackSpec } from './rack-spec.ts';
 
 /** Merges each class into its machines. The rack file must already be validated. */
@@ -22,16 +22,16 @@ export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefin
   const pools = poolsOf(written);
   return {
     ...own,
-    ...settled(role ?? of?.role, disk ?? of?.disk, written.storage && pools.flatMap(({ disks }) => disks)),
-    ...(namesPools(written) && { pools }),
-    ...joined('network', of?.network, network),
-    ...joined('failureDomain', of?.failureDomain, failureDomain),
-    ...joined('boot', of?.boot, boot),
+    ...requiredKeys(role ?? of?.role, disk ?? of?.disk, written.storage && pools.flatMap(({ disks }) => disks)),
+    ...(declaresPools(written) && { pools }),
+    ...mergeKey('network', of?.network, network),
+    ...mergeKey('failureDomain', of?.failureDomain, failureDomain),
+    ...mergeKey('boot', of?.boot, boot),
   };
 }
 
 /** Validation guarantees that role and disk are set. */
-function settled(role: Role | undefined, disk: DiskWish | undefined, storage: readonly DiskWish[] | undefined) {
+function requiredKeys(role: Role | undefined, disk: DiskMatch | undefined, storage: readonly DiskMatch[] | undefined) {
   if (role === undefined || disk === undefined) throw new Error('a machine without role or disk passed validation');
   return {
     role,
@@ -40,7 +40,7 @@ function settled(role: Role | undefined, disk: DiskWish | undefined, storage: re
   };
 }
 
-const joined = <Key extends string, Value extends object>(
+const mergeKey = <Key extends string, Value extends object>(
   key: Key,
   ofClass: Value | undefined,
   own: Value | undefined,

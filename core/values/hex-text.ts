@@ -3,7 +3,7 @@
  * This runs for every packet while a rack powers on, so it builds one flat string: a concatenated one would be copied
  * before each lookup.
  */
-export function hexText(bytes: Uint8Array, layout: readonly (number | string)[]): string {
+export function formatHex(bytes: Uint8Array, layout: readonly (number | string)[]): string {
   const codes: number[] = [];
   for (const place of layout) {
     if (typeof place === 'string') {

@@ -1,4 +1,4 @@
-import { hexText } from './hex-text.ts';
+import { formatHex } from './hex-text.ts';
 
 /** A MAC address in lower case with colons: `52:54:00:98:00:01`. */
 export type MacAddress = string & { readonly __brand: 'MacAddress' };
@@ -13,7 +13,7 @@ export function parseMac(text: string): MacAddress | undefined {
 /** Formats the first six bytes of a hardware address. */
 export function macOfBytes(bytes: Uint8Array): MacAddress {
   const layout = bytes.length < 6 ? sixOctets.slice(0, Math.max(0, 2 * bytes.length - 1)) : sixOctets;
-  return hexText(bytes, layout) as MacAddress;
+  return formatHex(bytes, layout) as MacAddress;
 }
 
 const sixOctets = [0, ':', 1, ':', 2, ':', 3, ':', 4, ':', 5];

@@ -17,7 +17,7 @@ const defaultUuids: ReadonlySet<string> = new Set([
 const oneOctet = /^(..)\1{15}$/;
 
 /** Whether a UUID can identify a machine: well-formed, not blank, and not a vendor default in either byte order. */
-export function isTellingUuid(uuid: string): boolean {
+export function isIdentifyingUuid(uuid: string): boolean {
   if (!/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(uuid)) return false;
   if (oneOctet.test(uuid.replaceAll('-', ''))) return false;
   return !defaultUuids.has(uuid) && !defaultUuids.has(swapUuid(uuid));

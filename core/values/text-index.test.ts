@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { emptyIndex, getText, setText, type TextIndex } from './text-index.ts';
+import { emptyStringMap, getByKey, type StringMap, setByKey } from './text-index.ts';
 import { at, emptyVector, put, type Vector, valuesOf } from './vector.ts';
 
 const change = fc.tuple(fc.integer({ min: 0, max: 2 ** 20 - 1 }), fc.option(fc.nat(), { nil: undefined }));
@@ -32,20 +32,20 @@ describe('persistent string map', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(key, fc.option(fc.nat(), { nil: undefined }))), (changes) => {
         const model = new Map<string, number | undefined>();
-        let index: TextIndex<number> = emptyIndex;
+        let index: StringMap<number> = emptyStringMap;
         for (const [text, value] of changes) {
-          index = setText(index, text, value);
+          index = setByKey(index, text, value);
           model.set(text, value);
         }
-        for (const [text, value] of model) expect(getText(index, text)).toBe(value);
+        for (const [text, value] of model) expect(getByKey(index, text)).toBe(value);
       }),
     );
   });
 
   it('distinguishes keys that share a bucket', () => {
     const texts = Array.from({ length: 20_000 }, (_, count) => `52:54:00:${count}`);
-    const index = texts.reduce<TextIndex<string>>((all, text) => setText(all, text, text), emptyIndex);
-    expect(texts.filter((text) => getText(index, text) !== text)).toEqual([]);
-    expect(getText(index, 'nobody')).toBeUndefined();
+    const index = texts.reduce<StringMap<string>>((all, text) => setByKey(all, text, text), emptyStringMap);
+    expect(texts.filter((text) => getByKey(index, text) !== text)).toEqual([]);
+    expect(getByKey(index, 'nobody')).toBeUndefined();
   });
 });

@@ -1,15 +1,15 @@
 import { at, emptyVector, put, type Vector } from './vector.ts';
 
-/** An immutable map with string keys. `setText` takes nearly constant time. */
-export type TextIndex<V> = Vector<readonly (readonly [string, V])[]>;
+/** An immutable map with string keys. `setByKey` takes nearly constant time. */
+export type StringMap<V> = Vector<readonly (readonly [string, V])[]>;
 
-export const emptyIndex: TextIndex<never> = emptyVector;
+export const emptyStringMap: StringMap<never> = emptyVector;
 
-export const getText = <V>(index: TextIndex<V>, key: string): V | undefined =>
+export const getByKey = <V>(index: StringMap<V>, key: string): V | undefined =>
   at(index, hashOf(key))?.find(([other]) => other === key)?.[1];
 
 /** Returns a map with the key set to this value; `undefined` deletes the key. */
-export function setText<V>(index: TextIndex<V>, key: string, value: V | undefined): TextIndex<V> {
+export function setByKey<V>(index: StringMap<V>, key: string, value: V | undefined): StringMap<V> {
   const hash = hashOf(key);
   const others = (at(index, hash) ?? []).filter(([other]) => other !== key);
   const bucket = value === undefined ? others : [...others, [key, value] as const];

@@ -20,5 +20,5 @@ export function isInWindow({ from, to }: TimeWindow, at: Date): boolean {
 }
 
 /** Formats minutes since midnight: 1320 is `22:00`. */
-export const timeText = (minute: number) =>
+export const formatTimeOfDay = (minute: number) =>
   [Math.floor(minute / 60), minute % 60].map((part) => String(part).padStart(2, '0')).join(':');

@@ -11,7 +11,7 @@ export const registryRefused = defineFault<{ url: string; why: string }>('instal
     'Check that RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD belong to an account with push access, then push again.',
 });
 
-export interface RegistryPlace {
+export interface RegistryTarget {
   /** `oci://HOST/REPOSITORY` */
   readonly url: string;
   readonly insecure: boolean;
@@ -22,7 +22,7 @@ export interface RegistryPlace {
  * Sends a request; `call.url` is relative to the repository. Fault `installer/registry-refused` for a status that is
  * not in `expected`.
  */
-export type AskRegistry = (
+export type RegistryRequest = (
   call: HttpDownloadCall,
   expected: readonly number[],
 ) => Promise<{ readonly status: number; readonly location: string; readonly bytes: Buffer }>;
@@ -32,14 +32,14 @@ export type AskRegistry = (
  * it names.
  */
 export function connectRegistry(
-  { url, insecure, login }: RegistryPlace,
+  { url, insecure, login }: RegistryTarget,
   openHttp: OpenHttp,
   signal: AbortSignal,
-): AskRegistry {
+): RegistryRequest {
   const [host, ...repository] = url.replace(/^oci:\/\/|\/$/g, '').split('/');
   const server = host === 'docker.io' ? 'registry-1.docker.io' : host;
   const base = new URL(`${insecure ? 'http' : 'https'}://${server ?? ''}/v2/${repository.join('/')}/`);
-  const basic = basicAccess(login);
+  const basic = basicAuthHeader(login);
   let access = {};
 
   const send = async (call: HttpDownloadCall, to: URL, more: object) => {
@@ -51,12 +51,13 @@ export function connectRegistry(
     );
     return { ...answer, bytes: await buffer(body) };
   };
-  const accessFor = async (challenge: string | undefined) => {
-    const giver = parseChallenge(challenge);
-    if (giver === undefined) return basic;
-    const { status, bytes } = await send({ method: 'GET', url: giver.href }, giver, basic);
+  const authorize = async (challenge: string | undefined) => {
+    const tokenUrl = parseChallenge(challenge);
+    if (tokenUrl === undefined) return basic;
+    const { status, bytes } = await send({ method: 'GET', url: tokenUrl.href }, tokenUrl, basic);
     const token = parseToken(bytes.toString());
-    if (token === undefined) throw registryRefused({ url, why: `${giver.host} returned no token (status ${status})` });
+    if (token === undefined)
+      throw registryRefused({ url, why: `${tokenUrl.host} returned no token (status ${status})` });
     return { authorization: `Bearer ${token}` };
   };
 
@@ -65,18 +66,18 @@ export function connectRegistry(
     const isOwn = to.origin === base.origin;
     let answer = await send(call, to, isOwn ? access : {});
     if (answer.status === 401 && isOwn) {
-      access = await accessFor(answer.headers['www-authenticate']);
+      access = await authorize(answer.headers['www-authenticate']);
       answer = await send(call, to, access);
     }
     const { status, headers, bytes } = answer;
     if (expected.includes(status)) return { status, bytes, location: new URL(headers['location'] ?? '', to).href };
-    const [, words = ''] = /"message": ?"([^"]{0,200})/.exec(bytes.toString()) ?? [];
-    throw registryRefused({ url, why: `${call.method} ${to.pathname} returned ${status} ${words}`.trim() });
+    const [, detail = ''] = /"message": ?"([^"]{0,200})/.exec(bytes.toString()) ?? [];
+    throw registryRefused({ url, why: `${call.method} ${to.pathname} returned ${status} ${detail}`.trim() });
   };
 }
 
 /** The HTTP Basic authorization header for a login. */
-export const basicAccess = (login: RegistryPlace['login']): Record<string, string> =>
+export const basicAuthHeader = (login: RegistryTarget['login']): Record<string, string> =>
   login === undefined
     ? {}
     : { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };

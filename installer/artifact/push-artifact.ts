@@ -2,10 +2,10 @@ import { digList, digText } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { OpenHttp } from '../../core/ports.ts';
 import { anyManifest } from '../checks/probes/probe-image.ts';
-import { type AskRegistry, connectRegistry, type RegistryPlace, registryRefused } from './connect-registry.ts';
+import { connectRegistry, type RegistryRequest, type RegistryTarget, registryRefused } from './connect-registry.ts';
 import { digestOf, type OciArtifact } from './encode-artifact.ts';
 
-const pushTakesAway = defineFault<{ at: string; lost: readonly string[] }>('installer/push-takes-away', {
+const pushRemovesFiles = defineFault<{ at: string; lost: readonly string[] }>('installer/push-takes-away', {
   kind: 'operator',
   exitCode: 3,
   title: ({ at, lost }) =>
@@ -14,7 +14,7 @@ const pushTakesAway = defineFault<{ at: string; lost: readonly string[] }>('inst
   remedy: () => 'Pass the folder with your own files with --from, or use --prune to remove them.',
 });
 
-export interface PushWish extends RegistryPlace {
+export interface PushOptions extends RegistryTarget {
   readonly tag: string;
   /** Allows removing files that the tag currently contains. */
   readonly prune: boolean;
@@ -26,34 +26,40 @@ export interface PushWish extends RegistryPlace {
  */
 export async function pushArtifact(
   artifact: OciArtifact,
-  wish: PushWish,
+  options: PushOptions,
   openHttp: OpenHttp,
   signal: AbortSignal,
 ): Promise<'pushed' | 'unchanged'> {
   const { manifest, config, layer, paths } = artifact;
-  const ask = connectRegistry(wish, openHttp, signal);
-  const url = `manifests/${wish.tag}`;
-  const readTag = () => ask({ method: 'GET', url, headers: { accept: anyManifest } }, [200, 404]);
+  const request = connectRegistry(options, openHttp, signal);
+  const url = `manifests/${options.tag}`;
+  const readTag = () => request({ method: 'GET', url, headers: { accept: anyManifest } }, [200, 404]);
   const before = await readTag();
   if (digestOf(before.bytes) === manifest.digest) return 'unchanged';
-  if (before.status === 200 && !wish.prune) {
-    const lost = (await pathsIn(before.bytes, ask)).filter((path) => !paths.includes(path));
-    if (lost.length > 0) throw pushTakesAway({ at: `${wish.url}:${wish.tag}`, lost });
+  if (before.status === 200 && !options.prune) {
+    const lost = (await pathsIn(before.bytes, request)).filter((path) => !paths.includes(path));
+    if (lost.length > 0) throw pushRemovesFiles({ at: `${options.url}:${options.tag}`, lost });
   }
   for (const { digest, bytes } of [config, layer]) {
-    const { location } = await ask({ method: 'POST', url: 'blobs/uploads/' }, [202]);
+    const { location } = await request({ method: 'POST', url: 'blobs/uploads/' }, [202]);
     const upload = `${location}${location.includes('?') ? '&' : '?'}digest=${digest}`;
-    await ask({ method: 'PUT', url: upload, headers: { 'content-type': 'application/octet-stream' }, bytes }, [201]);
+    await request(
+      { method: 'PUT', url: upload, headers: { 'content-type': 'application/octet-stream' }, bytes },
+      [201],
+    );
   }
-  await ask({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
+  await request({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
   if (digestOf((await readTag()).bytes) === manifest.digest) return 'pushed';
-  throw registryRefused({ url: wish.url, why: `the push was accepted, but the tag ${wish.tag} does not point to it` });
+  throw registryRefused({
+    url: options.url,
+    why: `the push was accepted, but the tag ${options.tag} does not point to it`,
+  });
 }
 
 /** Lists the paths in a pushed artifact. Those of another tool's artifact are unknown, so all of it counts as lost. */
-async function pathsIn(manifest: Buffer, ask: AskRegistry): Promise<readonly string[]> {
+async function pathsIn(manifest: Buffer, request: RegistryRequest): Promise<readonly string[]> {
   const digest = digText(parseJson(manifest), 'config', 'digest');
-  const config = digest === undefined ? undefined : await ask({ method: 'GET', url: `blobs/${digest}` }, [200]);
+  const config = digest === undefined ? undefined : await request({ method: 'GET', url: `blobs/${digest}` }, [200]);
   const paths = config === undefined ? [] : digList(parseJson(config.bytes), 'paths').map(String);
   return paths.length > 0 ? paths : ['the contents pushed by another tool'];
 }

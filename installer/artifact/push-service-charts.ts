@@ -2,7 +2,7 @@ import { serviceCharts } from '../../cluster/index.ts';
 import type { OpenHttp } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { encodeArtifact } from './encode-artifact.ts';
-import { type PushWish, pushArtifact } from './push-artifact.ts';
+import { type PushOptions, pushArtifact } from './push-artifact.ts';
 
 /**
  * Pushes each service chart to the platform's repository, tagged with its version. Nothing uses such a tag until a
@@ -10,12 +10,12 @@ import { type PushWish, pushArtifact } from './push-artifact.ts';
  */
 export async function pushServiceCharts(
   spec: RackSpec,
-  wish: PushWish,
+  options: PushOptions,
   openHttp: OpenHttp,
   signal: AbortSignal,
 ): Promise<void> {
   for (const { version: tag, files } of serviceCharts(spec)) {
     const chart = encodeArtifact(new Map(files.map(({ path, text }) => [path, Buffer.from(text)])));
-    await pushArtifact(chart, { ...wish, tag }, openHttp, signal);
+    await pushArtifact(chart, { ...options, tag }, openHttp, signal);
   }
 }

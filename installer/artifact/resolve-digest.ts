@@ -1,17 +1,17 @@
 import { buffer } from 'node:stream/consumers';
 import { load } from 'js-yaml';
 import { type Artifact, chartMediaType, digList, digText } from '../../cluster/index.ts';
-import type { AskHttp, OpenHttp } from '../../core/ports.ts';
+import type { FetchHttp, OpenHttp } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { anyManifest, probeImage } from '../checks/probes/probe-image.ts';
-import { basicAccess, connectRegistry, type RegistryPlace } from './connect-registry.ts';
+import { basicAuthHeader, connectRegistry, type RegistryTarget } from './connect-registry.ts';
 import { digestOf } from './encode-artifact.ts';
 
 export interface DigestDeps {
   readonly spec: RackSpec;
   /** Sent only to the host of `platform.source.charts`. */
-  readonly login?: RegistryPlace['login'];
-  readonly askHttp: AskHttp;
+  readonly login?: RegistryTarget['login'];
+  readonly askHttp: FetchHttp;
   readonly openHttp: OpenHttp;
 }
 
@@ -40,13 +40,13 @@ type Resolve = (from: string, deps: DigestDeps, signal: AbortSignal) => Promise<
 const ofImage: Resolve = async (from, { spec, login, askHttp }, signal) => {
   const mirror = spec.platform?.source;
   const own = mirror && new URL(mirror.charts.replace('oci', mirror.insecure ? 'http' : 'https')).origin;
-  const ask: AskHttp = (call) =>
+  const ask: FetchHttp = (call) =>
     askHttp(
-      new URL(call.url).origin === own ? { ...call, headers: { ...basicAccess(login), ...call.headers } } : call,
+      new URL(call.url).origin === own ? { ...call, headers: { ...basicAuthHeader(login), ...call.headers } } : call,
       signal,
     );
   const found = await probeImage(from, spec.registries, ask, signal);
-  if (found.kind === 'there') return told(found.digest);
+  if (found.kind === 'there') return validDigest(found.digest);
   return { why: found.kind === 'missing' ? found.says : found.why };
 };
 
@@ -72,7 +72,7 @@ const inIndex: Resolve = async (from, deps, signal) => {
   const [, repository = '', name = '', version] = /^(.*)\/([^/]+):([^:]+)$/.exec(from) ?? [];
   const index = load((await read(`${repository}/index.yaml`, deps, signal)).toString());
   const entry = digList(index, 'entries', name).find((one) => digText(one, 'version') === version);
-  return told(digText(entry, 'digest')?.replace(/^(sha256:)?/, 'sha256:'));
+  return validDigest(digText(entry, 'digest')?.replace(/^(sha256:)?/, 'sha256:'));
 };
 
 const ofFile: Resolve = async (from, deps, signal) =>
@@ -80,7 +80,7 @@ const ofFile: Resolve = async (from, deps, signal) =>
     ? { digest: digestOf(await read(from, deps, signal)) }
     : { why: 'its digest can only be resolved in a mirror' };
 
-const told = (digest = ''): Resolved =>
+const validDigest = (digest = ''): Resolved =>
   /^sha256:[0-9a-f]{64}$/.test(digest) ? { digest } : { why: 'no digest was returned' };
 
 async function read(url: string, { openHttp }: DigestDeps, signal: AbortSignal): Promise<Buffer> {

@@ -1,9 +1,9 @@
 import { identityMacs } from '../../core/machines/machine.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { fail, type MachineCheck, notAnswering, pass, unknown } from './check.ts';
+import { fail, type MachineCheck, notReachableYet, pass, unknown } from './check.ts';
 
-const mostAhead = 5000;
-const slightlyAhead = 1000;
+const maxClockSkew = 5000;
+const warnClockSkew = 1000;
 
 /** Preflight checks of a machine's IP address and clock. */
 export const addressChecks: readonly MachineCheck[] = [
@@ -11,7 +11,7 @@ export const addressChecks: readonly MachineCheck[] = [
     id: 'address-free',
     title: 'its IP address is not in use by another host',
     judge: ({ entry, rack, machine, talos, probes: { address } }) => {
-      if (machine === undefined || talos === undefined) return notAnswering(entry.name);
+      if (machine === undefined || talos === undefined) return notReachableYet(entry.name);
       const hint = `Identify the other host (look up its MAC address on the switch), or give ${entry.name} another address.`;
       const other = [...rack.machines.values()].find(
         (one) => one.id !== machine.id && one.talos?.addresses.some(({ cidr }) => cidr.split('/')[0] === entry.address),
@@ -30,17 +30,17 @@ export const addressChecks: readonly MachineCheck[] = [
     id: 'clock',
     title: 'its clock is correct',
     judge: ({ entry, talos, probes: { clock }, now }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const hint = "Set the machine's clock in its firmware or BMC, or correct the clock of this computer.";
       if (clock?.kind === 'told') {
         const { aheadOfUs, roundTrip } = clock;
         const says = `Its clock is ${seconds(Math.abs(aheadOfUs))} ${aheadOfUs < 0 ? 'behind' : 'ahead of'} this computer's`;
-        if (Math.abs(aheadOfUs) - roundTrip > mostAhead)
+        if (Math.abs(aheadOfUs) - roundTrip > maxClockSkew)
           return fail(`${says}, which is too much for etcd and certificates.`, hint);
-        return pass(Math.abs(aheadOfUs) > slightlyAhead ? `${says}, which is more than recommended.` : `${says}.`);
+        return pass(Math.abs(aheadOfUs) > warnClockSkew ? `${says}, which is more than recommended.` : `${says}.`);
       }
       const started = parseTimestamp(talos.bootMark) ?? now;
-      if (started - now > mostAhead)
+      if (started - now > maxClockSkew)
         return fail(`Its clock reports a boot time ${seconds(started - now)} in the future.`, hint);
       return unknown(
         `Its clock was not read: ${clock?.why ?? 'not yet'}.`,
@@ -52,7 +52,7 @@ export const addressChecks: readonly MachineCheck[] = [
     id: 'time-sync',
     title: 'it reaches its NTP server and agrees with it',
     judge: ({ entry, talos, probes: { clock } }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const server = clock?.kind === 'told' ? clock.itsServer : clock;
       if (server === undefined || 'why' in server)
         return unknown(
@@ -61,7 +61,7 @@ export const addressChecks: readonly MachineCheck[] = [
         );
       const { name, ahead } = server;
       const says = `Its clock is ${seconds(Math.abs(ahead))} ${ahead < 0 ? 'behind' : 'ahead of'} ${name}.`;
-      if (Math.abs(ahead) <= mostAhead) return pass(says);
+      if (Math.abs(ahead) <= maxClockSkew) return pass(says);
       return fail(says, 'Wait for the clock to synchronize, or set it on the machine.');
     },
   },

@@ -9,7 +9,7 @@ export const checksFailed = defineFault<{ failed: readonly string[] }>('installe
     'Fix the problems above or accept them with --override CHECK=REASON (docs/checks.md), then run the same command again.',
 });
 
-export const machineUnfit = defineFault<{ name: string; failed: readonly string[] }>('installer/machine-unfit', {
+export const machineChecksFailed = defineFault<{ name: string; failed: readonly string[] }>('installer/machine-unfit', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, failed }) => `Preflight checks failed on ${name}: ${failed.join('; ')}`,

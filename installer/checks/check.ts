@@ -52,5 +52,5 @@ export const pending = (says: string, hint: string): Finding => ({ status: 'pend
 export const unknown = (says: string, hint: string): Finding => ({ status: 'unknown', says, hint });
 
 /** The result of a check that needs facts from an unreachable machine. */
-export const notAnswering = (name: string): Finding =>
+export const notReachableYet = (name: string): Finding =>
   pending(`${name} is not reachable yet`, 'Wait for it to boot. If it does not come up, check its console.');

@@ -2,27 +2,27 @@ import type { Disk } from '../../core/machines/machine.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { renderDisk, resolveDisk, storageDisks } from '../../rack/machines/choosing/resolve-disk.ts';
-import { explainMisfit, renderWish } from '../../rack/machines/explain-misfit.ts';
-import { takesItselfForInstalled } from '../../rack/machines/machine-faults.ts';
+import { explainDiskMismatch, renderDiskSelector } from '../../rack/machines/explain-misfit.ts';
+import { powerCycleRequired } from '../../rack/machines/machine-faults.ts';
 import {
   type Finding,
   fail,
   type MachineCheck,
   type MachineSubject,
-  notAnswering,
+  notReachableYet,
   pass,
   pending,
   unknown,
 } from './check.ts';
 
 /** The minimum disk size. Talos requires 10 GiB; this counts in units of 10^9 bytes, as disk labels do. */
-const leastGigabytes = 10;
+const minGigabytes = 10;
 const gigabyte = 1_000_000_000;
 
 /**
  * Talos probes its disks within seconds of booting. A disk that is still unprobed after this time is not responding.
  */
-const probingSpan: Millis = minutes(10);
+const probeTimeout: Millis = minutes(10);
 
 /**
  * Applies a check to the install disk. If the selector does not resolve to one disk, the `install-disk` check reports
@@ -32,7 +32,7 @@ const ofInstallDisk =
   (judge: (disk: Disk, subject: MachineSubject) => Finding) =>
   (subject: MachineSubject): Finding => {
     const { entry, talos } = subject;
-    if (talos === undefined) return notAnswering(entry.name);
+    if (talos === undefined) return notReachableYet(entry.name);
     const choice = resolveDisk(entry.disk, talos.disks);
     if (choice.kind === 'one' || choice.kind === 'nameless') return judge(choice.disk, subject);
     return unknown(
@@ -42,17 +42,17 @@ const ofInstallDisk =
   };
 
 const isOverdue = ({ talos, now }: Pick<MachineSubject, 'talos' | 'now'>): boolean =>
-  now - (parseTimestamp(talos?.bootMark ?? '') ?? now) > probingSpan;
+  now - (parseTimestamp(talos?.bootMark ?? '') ?? now) > probeTimeout;
 
 /** The paths of the unprobed disks with a non-zero size, separated by commas. Empty if there are none. */
-const unreadIn = (disks: readonly Disk[]): string =>
+const unprobedPaths = (disks: readonly Disk[]): string =>
   disks
     .filter(({ isUnprobed, sizeBytes }) => isUnprobed === true && sizeBytes > 0n)
     .map(({ path }) => path)
     .join(', ');
 
 /** Signatures of formats that span several disks, where wiping one disk damages the data on the others. */
-const joining = /^(lvm2|linux_raid|isw_raid|ddf_raid|mdraid|zfs|drbd|btrfs|bcache|ceph_bluestore)/i;
+const multiDiskSignature = /^(lvm2|linux_raid|isw_raid|ddf_raid|mdraid|zfs|drbd|btrfs|bcache|ceph_bluestore)/i;
 
 /** Preflight checks of the install disk: which one it is, what it contains, and whether it is suitable. */
 export const diskChecks: readonly MachineCheck[] = [
@@ -61,7 +61,7 @@ export const diskChecks: readonly MachineCheck[] = [
     title: 'exactly one disk matches, with a unique serial or WWID',
     isFinal: true,
     judge: ({ entry, talos }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const choice = resolveDisk(entry.disk, talos.disks);
       switch (choice.kind) {
         case 'one':
@@ -77,8 +77,8 @@ export const diskChecks: readonly MachineCheck[] = [
           if (choice.disks.length === 0)
             return unknown(`${entry.name} reports no disks.`, 'Wait for its disk controller, or check the cabling.');
           return fail(
-            `The selector (${renderWish(entry.disk)}) matches none of ${choice.disks.map(renderDisk).join('; ')}.`,
-            explainMisfit(entry.disk, choice.disks),
+            `The selector (${renderDiskSelector(entry.disk)}) matches none of ${choice.disks.map(renderDisk).join('; ')}.`,
+            explainDiskMismatch(entry.disk, choice.disks),
           );
       }
     },
@@ -104,8 +104,8 @@ export const diskChecks: readonly MachineCheck[] = [
     judge: ofInstallDisk((disk) => {
       const size = Math.round(Number(disk.sizeBytes) / gigabyte);
       if (disk.sizeBytes === 0n) return unknown(`${disk.path} does not report its size.`, 'Check its disk controller.');
-      const says = `${disk.path} has ${size} GB; Talos needs ${leastGigabytes} GB.`;
-      return size >= leastGigabytes ? pass(says) : fail(says, 'Choose a larger disk.');
+      const says = `${disk.path} has ${size} GB; Talos needs ${minGigabytes} GB.`;
+      return size >= minGigabytes ? pass(says) : fail(says, 'Choose a larger disk.');
     }),
   },
   {
@@ -126,16 +126,19 @@ export const diskChecks: readonly MachineCheck[] = [
     title: 'the install disk shares no array or volume group with another disk',
     judge: ofInstallDisk((disk, subject) => {
       const { disks = [] } = subject.talos ?? {};
-      const unread = (some: readonly Disk[]) =>
+      const unprobed = (some: readonly Disk[]) =>
         isOverdue(subject)
-          ? fail(`Talos has not probed ${unreadIn(some)} since it booted.`, 'The disk may be faulty: remove it.')
-          : pending(`The contents of ${unreadIn(some)} are not known yet.`, 'Talos probes disks soon after it boots.');
-      if (disk.isUnprobed === true) return unread([disk]);
+          ? fail(`Talos has not probed ${unprobedPaths(some)} since it booted.`, 'The disk may be faulty: remove it.')
+          : pending(
+              `The contents of ${unprobedPaths(some)} are not known yet.`,
+              'Talos probes disks soon after it boots.',
+            );
+      if (disk.isUnprobed === true) return unprobed([disk]);
       const kindsOn = ({ signatures }: Disk) =>
-        signatures.flatMap((one) => joining.exec(one)?.[1]?.toLowerCase() ?? []);
+        signatures.flatMap((one) => multiDiskSignature.exec(one)?.[1]?.toLowerCase() ?? []);
       const own = new Set(kindsOn(disk));
       const others = disks.filter((other) => other.name !== disk.name && kindsOn(other).some((kind) => own.has(kind)));
-      if (others.length === 0 && own.size > 0 && unreadIn(disks) !== '') return unread(disks);
+      if (others.length === 0 && own.size > 0 && unprobedPaths(disks) !== '') return unprobed(disks);
       if (others.length === 0) return pass(`No other disk shares an array or a volume group with ${disk.path}.`);
       return fail(
         `${[disk, ...others].map(({ path }) => path).join(' and ')} contain ${[...own].join(', ')}: they may belong to one array or volume group.`,
@@ -148,7 +151,7 @@ export const diskChecks: readonly MachineCheck[] = [
     title: 'no disk has an old Talos install that would boot instead',
     isFinal: true,
     judge: ({ entry, talos, now }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const metas = (talos.leftovers ?? []).filter(({ label }) => label === 'META').map(({ disk }) => `/dev/${disk}`);
       const found = talos.systemDisk === undefined ? metas : [`/dev/${talos.systemDisk}`];
       if (found.length > 0)
@@ -157,12 +160,12 @@ export const diskChecks: readonly MachineCheck[] = [
           `If it is no longer needed, wipe it: rackwright wipe ${entry.name} RACKFILE`,
         );
       if (talos.holdsMeta)
-        return pending(`${entry.name}: ${takesItselfForInstalled(entry.name)}.`, 'Talos will not install until then.');
-      const unread = unreadIn(talos.disks);
-      if (unread !== '' && isOverdue({ talos, now }))
-        return unknown(`Talos has not probed ${unread} since it booted.`, 'The disk may be faulty: remove it.');
-      if (unread !== '')
-        return pending(`The contents of ${unread} are not known yet.`, 'Talos probes disks soon after it boots.');
+        return pending(`${entry.name}: ${powerCycleRequired(entry.name)}.`, 'Talos will not install until then.');
+      const unprobed = unprobedPaths(talos.disks);
+      if (unprobed !== '' && isOverdue({ talos, now }))
+        return unknown(`Talos has not probed ${unprobed} since it booted.`, 'The disk may be faulty: remove it.');
+      if (unprobed !== '')
+        return pending(`The contents of ${unprobed} are not known yet.`, 'Talos probes disks soon after it boots.');
       return pass('No disk has an old Talos install.');
     },
   },
@@ -170,7 +173,7 @@ export const diskChecks: readonly MachineCheck[] = [
     id: 'data-disks',
     title: 'the data disks are present, and other disks are left untouched',
     judge: ({ entry, talos }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const { disks } = talos;
       const choice = resolveDisk(entry.disk, disks);
       if (choice.kind !== 'one') return unknown('The install disk is not known.', 'See the install-disk check.');
@@ -180,8 +183,8 @@ export const diskChecks: readonly MachineCheck[] = [
       return missing === undefined
         ? pass(`Not written: ${list}.`)
         : fail(
-            `The storage selector (${renderWish(missing)}) matches no disk, so it protects none: ${list}.`,
-            explainMisfit(missing, others),
+            `The storage selector (${renderDiskSelector(missing)}) matches no disk, so it protects none: ${list}.`,
+            explainDiskMismatch(missing, others),
           );
     },
   },

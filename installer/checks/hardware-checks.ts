@@ -1,15 +1,15 @@
 import { minorOf } from '../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../core/values/plural.ts';
-import { fail, type MachineCheck, type MachineSubject, notAnswering, pass, unknown } from './check.ts';
+import { fail, type MachineCheck, type MachineSubject, notReachableYet, pass, unknown } from './check.ts';
 
 /** Talos' minimum system requirements by role. The memory is what machines with 2 GB and 1 GB report, in MiB. */
 const minimum = { controlplane: { cores: 2, memoryMiB: 1900 }, worker: { cores: 1, memoryMiB: 950 } } as const;
 
 /** Returns the error that was recorded when a fact could not be read. */
-const whyNot = ({ talos }: MachineSubject, fact: string): string =>
+const whyUnknown = ({ talos }: MachineSubject, fact: string): string =>
   talos?.unknown?.find((one) => one.fact === fact)?.why ?? 'Talos does not report it in maintenance mode';
 
-const look = 'Check the hardware inventory in its BMC, or continue without this check.';
+const inventoryHint = 'Check the hardware inventory in its BMC, or continue without this check.';
 
 /** Preflight checks that the hardware suits its role and can boot what will be installed. */
 export const hardwareChecks: readonly MachineCheck[] = [
@@ -18,11 +18,11 @@ export const hardwareChecks: readonly MachineCheck[] = [
     title: 'enough CPU cores for the role',
     judge: (subject) => {
       const { entry, talos } = subject;
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const processors = talos.hardware?.processors;
       // A virtual machine may list processors without core counts.
       if (processors === undefined || processors.length === 0 || processors.some(({ cores }) => cores === undefined))
-        return unknown(`The number of CPU cores is unknown: ${whyNot(subject, 'processors')}.`, look);
+        return unknown(`The number of CPU cores is unknown: ${whyUnknown(subject, 'processors')}.`, inventoryHint);
       const cores = processors.reduce((sum, one) => sum + (one.cores ?? 0), 0);
       const wanted = minimum[entry.role].cores;
       const says = `It has ${plural(cores, 'core')}; a ${entry.role} needs ${wanted}.`;
@@ -34,10 +34,10 @@ export const hardwareChecks: readonly MachineCheck[] = [
     title: 'enough memory for the role',
     judge: (subject) => {
       const { entry, talos } = subject;
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const memory = talos.hardware?.memory;
       if (memory === undefined || memory.totalMiB === 0)
-        return unknown(`The memory size is unknown: ${whyNot(subject, 'memory')}.`, look);
+        return unknown(`The memory size is unknown: ${whyUnknown(subject, 'memory')}.`, inventoryHint);
       const wanted = minimum[entry.role].memoryMiB;
       const says = `It has ${memory.totalMiB} MiB; a ${entry.role} needs ${wanted} MiB.`;
       return memory.totalMiB >= wanted ? pass(says) : fail(says, 'Add memory, or make it a worker.');
@@ -48,9 +48,10 @@ export const hardwareChecks: readonly MachineCheck[] = [
     title: 'it booted in UEFI mode',
     judge: (subject) => {
       const { entry, talos } = subject;
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const mode = talos.hardware?.firmwareMode;
-      if (mode === undefined) return unknown(`The firmware mode is unknown: ${whyNot(subject, 'firmwareMode')}.`, look);
+      if (mode === undefined)
+        return unknown(`The firmware mode is unknown: ${whyUnknown(subject, 'firmwareMode')}.`, inventoryHint);
       if (mode === 'uefi') return pass('Its firmware runs in UEFI mode.');
       return fail(
         'Its firmware runs in BIOS mode; the installed system may not boot.',
@@ -63,11 +64,11 @@ export const hardwareChecks: readonly MachineCheck[] = [
     title: 'the installer matches the Secure Boot state',
     judge: (subject) => {
       const { spec, entry, talos } = subject;
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const isOn = talos.hardware?.secureBoot;
       const isSigned = spec.talos.secureBoot === true || /secureboot/.test(spec.talos.installer ?? '');
       if (isOn === undefined)
-        return unknown(`The Secure Boot state is unknown: ${whyNot(subject, 'secureBoot')}.`, look);
+        return unknown(`The Secure Boot state is unknown: ${whyUnknown(subject, 'secureBoot')}.`, inventoryHint);
       if (isOn && !isSigned)
         return fail(
           'Secure Boot is on, but the installer is not signed: the machine would not boot from its disk.',
@@ -82,7 +83,7 @@ export const hardwareChecks: readonly MachineCheck[] = [
     id: 'talos-version',
     title: 'the booted Talos accepts the config of the version to install',
     judge: ({ spec, entry, talos }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const [booted, wanted] = [minorNumber(talos.version), minorNumber(spec.talos.version)];
       if (booted === undefined || wanted === undefined)
         return unknown(`It reports an unrecognized version: Talos ${talos.version}.`, 'Boot it from a Talos release.');

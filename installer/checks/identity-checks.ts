@@ -1,7 +1,7 @@
 import { plural } from '../../core/values/plural.ts';
-import { isTellingUuid } from '../../core/values/smbios-uuid.ts';
+import { isIdentifyingUuid } from '../../core/values/smbios-uuid.ts';
 import { reasonToHold } from '../../rack/machines/choosing/resolve-machines.ts';
-import { fail, type MachineCheck, notAnswering, pass, unknown } from './check.ts';
+import { fail, type MachineCheck, notReachableYet, pass, unknown } from './check.ts';
 
 const hostName = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
@@ -22,7 +22,7 @@ export const identityChecks: readonly MachineCheck[] = [
           `${entry.name} was reachable at ${machine.lastReading.observation.address}, but is unreachable now.`,
           'Check its console and its network port.',
         );
-      return notAnswering(entry.name);
+      return notReachableYet(entry.name);
     },
   },
   {
@@ -30,7 +30,7 @@ export const identityChecks: readonly MachineCheck[] = [
     title: 'it is uniquely identified as the intended machine',
     isFinal: true,
     judge: ({ spec, entry, rack, machine }) => {
-      if (machine === undefined) return notAnswering(entry.name);
+      if (machine === undefined) return notReachableYet(entry.name);
       const { uuid, macs, conflicts = [], rivals = [] } = machine;
       if (rivals.length > 0)
         return fail(
@@ -46,7 +46,7 @@ export const identityChecks: readonly MachineCheck[] = [
       const held = reasonToHold(machine, spec, rack);
       if (held !== undefined)
         return fail(`${entry.name} cannot be identified uniquely: ${held}.`, 'Correct uuid or mac in the rack file.');
-      if (uuid !== undefined && isTellingUuid(uuid))
+      if (uuid !== undefined && isIdentifyingUuid(uuid))
         return pass(`It has the UUID ${uuid} and ${plural(macs.length, 'MAC address', 'MAC addresses')}.`);
       if (entry.mac !== undefined)
         return pass(`It has no unique UUID (${uuid ?? 'none'}) and is identified by its MAC address ${entry.mac}.`);
@@ -62,7 +62,7 @@ export const identityChecks: readonly MachineCheck[] = [
     isFinal: true,
     judge: ({ entry, talos }) => {
       const { name, fingerprint: given } = entry;
-      if (talos === undefined) return notAnswering(name);
+      if (talos === undefined) return notReachableYet(name);
       const { fingerprint: shown = 'none' } = talos;
       if (given === undefined)
         return unknown(

@@ -1,14 +1,14 @@
 import type { Link } from '../../core/machines/machine.ts';
 import type { LinkSelector, MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../core/values/plural.ts';
-import { fail, type MachineCheck, notAnswering, pass, unknown } from './check.ts';
+import { fail, type MachineCheck, notReachableYet, pass, unknown } from './check.ts';
 
 /**
  * The minimum link speed. Below it, image pulls and etcd are too slow; a link that negotiated 100 Mbit/s usually has a
  * bad cable.
  */
-const leastMbit = 1000;
-export const usualMtu = 1500;
+const minMbit = 1000;
+export const defaultMtu = 1500;
 
 /** Preflight checks of the network interfaces that a machine will use. */
 export const linkChecks: readonly MachineCheck[] = [
@@ -16,7 +16,7 @@ export const linkChecks: readonly MachineCheck[] = [
     id: 'link-speed',
     title: 'the network links are up and fast enough',
     judge: ({ entry, talos }) => {
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const carrier = talos.addresses.find(({ cidr }) => cidr.split('/')[0] === talos.address)?.link;
       const used = talos.links.filter((link) => link.isPhysical && isUsed(entry, link, carrier));
       if (used.length === 0)
@@ -25,13 +25,14 @@ export const linkChecks: readonly MachineCheck[] = [
           `Set mac for ${entry.name} in the rack file.`,
         );
       const down = used.filter(({ isUp }) => !isUp);
-      const mend = 'Check the cable, its other end, and the speed setting of the switch port.';
-      if (down.length > 0) return fail(`No link on ${namesOf(down)}.`, mend);
-      const mute = used.filter(({ speedMbit }) => speedMbit === undefined);
-      if (mute.length > 0) return unknown(`The link is up, but no speed is reported for ${namesOf(mute)}.`, mend);
-      const slow = used.filter(({ speedMbit = 0 }) => speedMbit < leastMbit);
+      const cableHint = 'Check the cable, its other end, and the speed setting of the switch port.';
+      if (down.length > 0) return fail(`No link on ${namesOf(down)}.`, cableHint);
+      const unknownSpeed = used.filter(({ speedMbit }) => speedMbit === undefined);
+      if (unknownSpeed.length > 0)
+        return unknown(`The link is up, but no speed is reported for ${namesOf(unknownSpeed)}.`, cableHint);
+      const slow = used.filter(({ speedMbit = 0 }) => speedMbit < minMbit);
       const says = used.map(({ name, speedMbit = 0 }) => `${name} runs at ${speedMbit} Mbit/s`).join(', ');
-      return slow.length === 0 ? pass(`${says}.`) : fail(`${says}; ${leastMbit} Mbit/s is required.`, mend);
+      return slow.length === 0 ? pass(`${says}.`) : fail(`${says}; ${minMbit} Mbit/s is required.`, cableHint);
     },
   },
   {
@@ -40,14 +41,14 @@ export const linkChecks: readonly MachineCheck[] = [
     judge: ({ entry, talos }) => {
       const bond = entry.network?.bond;
       if (bond === undefined) return pass('It has no bond.');
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const physical = talos.links.filter(({ isPhysical }) => isPhysical);
-      const members = physical.filter((link) => bond.members.some((wish) => fits(wish, link)));
-      const lost = bond.members.filter((wish) => !physical.some((link) => fits(wish, link)));
+      const members = physical.filter((link) => bond.members.some((selector) => matchesLink(selector, link)));
+      const lost = bond.members.filter((selector) => !physical.some((link) => matchesLink(selector, link)));
       const hint = `Correct the members of ${bond.name} in the rack file, or check the cables.`;
       if (lost.length > 0)
         return fail(
-          `No interface of ${entry.name} matches ${lost.map((wish) => Object.values(wish).join(' ')).join(', ')}.`,
+          `No interface of ${entry.name} matches ${lost.map((selector) => Object.values(selector).join(' ')).join(', ')}.`,
           hint,
         );
       if (bond.count !== undefined && members.length !== bond.count)
@@ -59,16 +60,16 @@ export const linkChecks: readonly MachineCheck[] = [
       if (down.length > 0) return fail(`No link on ${namesOf(down)} of ${bond.name}.`, hint);
       const says = `${namesOf(members)} of ${bond.name} ${members.length === 1 ? 'is' : 'are'} up`;
       if (bond.mode !== '802.3ad') return pass(`${says}.`);
-      const seen = talos.links.find((link) => link.bond?.mode === '802.3ad' && isOf(link, members));
+      const seen = talos.links.find((link) => link.bond?.mode === '802.3ad' && isBondOf(link, members));
       if (seen === undefined)
         return unknown(
           `${says}; LACP on the switch can only be verified with a bond, and the machine booted without one.`,
           `Check the LACP group on the switch, or boot ${entry.name} with the kernel argument bond=${bond.name}:${members.map(({ name }) => name).join(',')}:mode=802.3ad.`,
         );
       // The bond's speed is the sum of its active LACP members. Without a partner, only one is active.
-      const [used, whole] = [seen.speedMbit ?? 0, members.reduce((sum, { speedMbit = 0 }) => sum + speedMbit, 0)];
-      const speeds = `${seen.name} of ${namesOf(members)} runs at ${used} of ${whole} Mbit/s`;
-      if (seen.isUp && whole > 0 && used >= whole && members.length > 1)
+      const [used, total] = [seen.speedMbit ?? 0, members.reduce((sum, { speedMbit = 0 }) => sum + speedMbit, 0)];
+      const speeds = `${seen.name} of ${namesOf(members)} runs at ${used} of ${total} Mbit/s`;
+      if (seen.isUp && total > 0 && used >= total && members.length > 1)
         return pass(`${speeds}: LACP uses all members.`);
       if (members.length === 1) return unknown(`${speeds}: LACP cannot be verified with one member.`, hint);
       return fail(
@@ -81,14 +82,14 @@ export const linkChecks: readonly MachineCheck[] = [
     id: 'mtu',
     title: 'all machines use the same MTU, and the network supports it',
     judge: ({ spec, entry, talos, probes: { packets } }) => {
-      const wanted = entry.network?.mtu ?? usualMtu;
-      const others = spec.machines.filter((other) => (other.network?.mtu ?? usualMtu) !== wanted);
+      const wanted = entry.network?.mtu ?? defaultMtu;
+      const others = spec.machines.filter((other) => (other.network?.mtu ?? defaultMtu) !== wanted);
       if (others.length > 0)
         return fail(
           `The MTU of ${entry.name} (${wanted}) differs from that of ${others.map(({ name }) => name).join(', ')}.`,
           'Give all machines in one network the same mtu in the rack file.',
         );
-      if (talos === undefined) return notAnswering(entry.name);
+      if (talos === undefined) return notReachableYet(entry.name);
       const known = talos.links.filter(({ isPhysical, isUp, mtu }) => isPhysical && isUp && mtu !== undefined);
       const now = known.map(({ name, mtu }) => `${name} ${mtu}`).join(', ');
       const carries = now === '' ? 'its current MTU is unknown' : `current MTU: ${now}`;
@@ -113,7 +114,7 @@ export const linkChecks: readonly MachineCheck[] = [
 ];
 
 /** Whether a link is a bond of exactly these members. */
-const isOf = ({ bond }: Link, members: readonly Link[]): boolean =>
+const isBondOf = ({ bond }: Link, members: readonly Link[]): boolean =>
   bond?.ports.toSorted().join() ===
   members
     .map(({ name }) => name)
@@ -128,21 +129,21 @@ const namesOf = (links: readonly Link[]): string => links.map(({ name }) => name
  */
 function isUsed(entry: MachineSpec, link: Link, carrier: string | undefined): boolean {
   const bond = entry.network?.bond;
-  if (bond !== undefined) return bond.members.some((wish) => fits(wish, link));
+  if (bond !== undefined) return bond.members.some((selector) => matchesLink(selector, link));
   return entry.mac === undefined ? link.name === carrier : link.mac === entry.mac;
 }
 
-function fits({ mac, name, driver, minSpeedMbps }: LinkSelector, link: Link): boolean {
+function matchesLink({ mac, name, driver, minSpeedMbps }: LinkSelector, link: Link): boolean {
   return (
     (mac === undefined || link.mac === mac) &&
-    (name === undefined || isLike(name, link.name)) &&
+    (name === undefined || matchesGlob(name, link.name)) &&
     (driver === undefined || link.driver === driver) &&
     (minSpeedMbps === undefined || (link.speedMbit ?? 0) >= minSpeedMbps)
   );
 }
 
 /** Glob match, where `*` matches any text. */
-const isLike = (pattern: string, text: string): boolean =>
+const matchesGlob = (pattern: string, text: string): boolean =>
   new RegExp(
     `^${pattern
       .split('*')

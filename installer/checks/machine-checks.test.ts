@@ -4,7 +4,7 @@ import { isBlocking } from '../../core/plan/check-result.ts';
 import type { TalosSettings } from '../../core/rack-spec/keys/talos-settings.ts';
 import type { MachineNetwork } from '../../core/rack-spec/rack-spec.ts';
 import { catalog, machineChecks } from './catalog.ts';
-import { checkMachine, obstaclesIn } from './run-checks.ts';
+import { checkMachine, describeBlockers } from './run-checks.ts';
 import { disk, healthySpec, mac, machineSubject, now, observationOf, rackOf } from './testing/healthy-rack.ts';
 
 type Change = Parameters<typeof machineSubject>[0];
@@ -410,10 +410,10 @@ describe('checkMachine', () => {
   };
 
   it('reports the blocking checks of the given machine only', () => {
-    expect(obstaclesIn(checkMachine('cp-1', { ...input, overrides: [] }))).toEqual([
+    expect(describeBlockers(checkMachine('cp-1', { ...input, overrides: [] }))).toEqual([
       'link-speed: eno1 runs at 100 Mbit/s; 1000 Mbit/s is required.',
     ]);
-    expect(obstaclesIn(checkMachine('cp-2', { ...input, overrides: [] }))).toEqual([]);
+    expect(describeBlockers(checkMachine('cp-2', { ...input, overrides: [] }))).toEqual([]);
   });
 
   it.each([
@@ -432,7 +432,7 @@ describe('checkMachine', () => {
     const old = { leftovers: [{ disk: 'sdb', partition: 'sdb2', label: 'META', mayHold: 'metadata' as const }] };
     const rack = rackOf(observationOf(1, old), observationOf(2), observationOf(3), observationOf(4));
     const overrides = [{ check: 'old-install', reason: 'lab' }];
-    expect(obstaclesIn(checkMachine('cp-1', { ...input, rack, overrides }))).toEqual([
+    expect(describeBlockers(checkMachine('cp-1', { ...input, rack, overrides }))).toEqual([
       'old-install: An old Talos install is on /dev/sdb.',
     ]);
   });

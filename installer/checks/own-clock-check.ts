@@ -1,13 +1,13 @@
 import { fail, pass, type RackCheck, unknown } from './check.ts';
 
-const mostWrong = 5000;
-const slightlyWrong = 1000;
+const maxClockSkew = 5000;
+const warnClockSkew = 1000;
 
 /**
  * Checks this computer's clock. Certificates generated with a wrong clock are not yet valid on machines with a correct
  * one, and Talos then refuses to bootstrap.
  */
-export const ownClockCheck: RackCheck = {
+export const localClockCheck: RackCheck = {
   id: 'own-clock',
   title: "this computer's clock is correct",
   judge: ({ probes: { ownClock } }) => {
@@ -15,26 +15,26 @@ export const ownClockCheck: RackCheck = {
       'Synchronize it with chrony or systemd-timesyncd, or set network.timeServers to a server that both this computer and the machines can reach.';
     if (ownClock === undefined) return unknown('The clock of this computer was not checked.', hint);
     const { isSynchronized, servers } = ownClock;
-    const told = servers.flatMap(({ server, aheadOfServer, roundTrip = 0 }) =>
+    const offsets = servers.flatMap(({ server, aheadOfServer, roundTrip = 0 }) =>
       aheadOfServer === undefined ? [] : [{ server, aheadOfServer, roundTrip }],
     );
-    const says = told
+    const says = offsets
       .map(({ server, aheadOfServer }) => {
         const span = `${(Math.abs(aheadOfServer) / 1000).toFixed(1)} s`;
         return `${span} ${aheadOfServer < 0 ? 'behind' : 'ahead of'} ${server}`;
       })
       .join(', ');
-    if (told.some(({ aheadOfServer, roundTrip }) => Math.abs(aheadOfServer) - roundTrip > mostWrong))
+    if (offsets.some(({ aheadOfServer, roundTrip }) => Math.abs(aheadOfServer) - roundTrip > maxClockSkew))
       return fail(`The clock of this computer is ${says}.`, hint);
-    const isSlightly = told.some(({ aheadOfServer }) => Math.abs(aheadOfServer) > slightlyWrong);
-    if (told.length > 0)
+    const isSlightly = offsets.some(({ aheadOfServer }) => Math.abs(aheadOfServer) > warnClockSkew);
+    if (offsets.length > 0)
       return pass(`The clock of this computer is ${says}${isSlightly ? ', which is more than recommended' : ''}.`);
-    const silent = servers.map(({ server }) => server).join(', ');
-    const nobody = silent === '' ? 'no NTP server is configured' : `this computer cannot reach ${silent}`;
-    if (isSynchronized === true) return pass(`The operating system reports its clock as synchronized; ${nobody}.`);
-    if (isSynchronized === false) return fail(`The clock of this computer is not synchronized, and ${nobody}.`, hint);
+    const unreachable = servers.map(({ server }) => server).join(', ');
+    const noServer = unreachable === '' ? 'no NTP server is configured' : `this computer cannot reach ${unreachable}`;
+    if (isSynchronized === true) return pass(`The operating system reports its clock as synchronized; ${noServer}.`);
+    if (isSynchronized === false) return fail(`The clock of this computer is not synchronized, and ${noServer}.`, hint);
     return unknown(
-      `The operating system does not report whether its clock is synchronized, and ${nobody}.`,
+      `The operating system does not report whether its clock is synchronized, and ${noServer}.`,
       'Compare it with another clock (date --utc), and set network.timeServers.',
     );
   },

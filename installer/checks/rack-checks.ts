@@ -10,7 +10,7 @@ import {
 import { plural } from '../../core/values/plural.ts';
 import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
 import { fail, pass, type RackCheck, type RackSubject, unknown } from './check.ts';
-import { ownClockCheck } from './own-clock-check.ts';
+import { localClockCheck } from './own-clock-check.ts';
 
 /** Preflight checks of the whole rack. */
 export const rackChecks: readonly RackCheck[] = [
@@ -93,7 +93,7 @@ export const rackChecks: readonly RackCheck[] = [
       return fail(`${address} is in use by ${vip.mac}.`, hint);
     },
   },
-  ownClockCheck,
+  localClockCheck,
   {
     id: 'gateway',
     title: 'the gateway is reachable',

@@ -1,7 +1,7 @@
 import type { Rack } from '../../core/machines/rack.ts';
 import { type CheckResult, isBlocking } from '../../core/plan/check-result.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { isConcerned, resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
+import { isReservedBy, resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
 import { machineChecks } from './catalog.ts';
 import type { MachineSubject } from './check.ts';
 import type { Override } from './override.ts';
@@ -31,7 +31,7 @@ export function checkMachine(name: string, { spec, rack, probes, overrides, now 
   const machine =
     resolution.kind === 'found'
       ? resolution.machine
-      : [...rack.machines.values()].find((one) => isConcerned(entry, one));
+      : [...rack.machines.values()].find((one) => isReservedBy(entry, one));
   const subject: MachineSubject = {
     spec,
     entry,
@@ -47,7 +47,7 @@ export function checkMachine(name: string, { spec, rack, probes, overrides, now 
 }
 
 /** Describes the blocking results, each with its check id: `cpu: It has 1 core; …`. */
-export const obstaclesIn = (results: readonly CheckResult[]): readonly string[] =>
+export const describeBlockers = (results: readonly CheckResult[]): readonly string[] =>
   results.filter(isBlocking).map(({ check, says }) => `${check}: ${says}`);
 
 function withOverride(result: CheckResult, overrides: readonly Override[]): CheckResult {

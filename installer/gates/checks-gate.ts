@@ -1,13 +1,13 @@
 import type { Gate, Overridden } from '../../core/plan/gate.ts';
 import { stop, wait } from '../../core/plan/gate.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { machineUnfit } from '../checks/check-faults.ts';
+import { machineChecksFailed } from '../checks/check-faults.ts';
 import { probeMachine } from '../checks/probes/probe-rack.ts';
-import { checkMachine, obstaclesIn } from '../checks/run-checks.ts';
+import { checkMachine, describeBlockers } from '../checks/run-checks.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
 /** Repeats a machine's preflight checks right before its disk is written. They are described in docs/checks.md. */
-export const checksGate = (
+export const preflightGate = (
   name: string,
   { checks, overrides }: PlannedFacts,
   { options, watch, ports }: Pick<OpenRack, 'options' | 'watch' | 'ports'>,
@@ -30,8 +30,8 @@ export const checksGate = (
         now: ports.clock.now().getTime(),
         probes: { rack: {}, machines: new Map([[name, probes]]) },
       });
-      const failed = obstaclesIn(now);
-      if (failed.length > 0) return stop(machineUnfit({ name, failed }));
+      const failed = describeBlockers(now);
+      if (failed.length > 0) return stop(machineChecksFailed({ name, failed }));
       const unsettled = now.find(({ status }) => status === 'pending');
       if (unsettled !== undefined) return wait(`${unsettled.check}: ${unsettled.says}`);
       // Overrides that were in the plan are already in the journal.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
-import { askGates } from '../../core/plan/gate.ts';
+import { evaluateGates } from '../../core/plan/gate.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { healthySpec, now, observationOf, rackOf } from '../checks/testing/healthy-rack.ts';
 import { installGates } from './install-gates.ts';
@@ -24,7 +24,7 @@ function ask(talos: Partial<TalosObservation> = {}, planned: Partial<PlannedFact
     contents: new Map([['cp-1', 'nothing']]),
     ...planned,
   };
-  return askGates(installGates(healthySpec.machines[0]!, facts, open), found, new AbortController().signal);
+  return evaluateGates(installGates(healthySpec.machines[0]!, facts, open), found, new AbortController().signal);
 }
 const stopped = (code: string, message: unknown = expect.anything()) => ({
   kind: 'stop',

@@ -3,7 +3,7 @@ import type { Gate } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { certificateGate } from './certificate-gate.ts';
-import { checksGate } from './checks-gate.ts';
+import { preflightGate } from './checks-gate.ts';
 import { diskContentGate } from './disk-content-gate.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
@@ -15,5 +15,5 @@ export const installGates = (
 ): readonly Gate<TalosObservation>[] => [
   certificateGate(entry.name, planned),
   diskContentGate(entry, planned),
-  checksGate(entry.name, planned, open),
+  preflightGate(entry.name, planned, open),
 ];

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { healthySpec } from '../checks/testing/healthy-rack.ts';
-import { ownClockGate } from './own-clock-gate.ts';
+import { localClockGate } from './own-clock-gate.ts';
 import { nothingPlanned, type PlannedFacts } from './planned-facts.ts';
 
 function ask(isSynchronized: boolean | undefined, planned: Partial<PlannedFacts> = {}) {
   const spec = { ...healthySpec, network: { ...healthySpec.network, timeServers: [] } };
   const ports = { clock: new VirtualClock(), host: { isClockSynchronized: async () => isSynchronized } } as never;
-  return ownClockGate(spec, ports, { ...nothingPlanned, ...planned }).check(undefined, new AbortController().signal);
+  return localClockGate(spec, ports, { ...nothingPlanned, ...planned }).check(undefined, new AbortController().signal);
 }
 
-describe('ownClockGate', () => {
+describe('localClockGate', () => {
   it('stops only for an unsynchronized clock', async () => {
     expect(await ask(false)).toMatchObject({ kind: 'stop', fault: { code: 'installer/own-clock-wrong', exitCode: 3 } });
     expect([await ask(true), await ask(undefined)]).toEqual([{ kind: 'pass' }, { kind: 'pass' }]);

@@ -1,11 +1,11 @@
 import { defineFault } from '../../core/fault.ts';
 import { type Gate, pass, stop } from '../../core/plan/gate.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { ownClockCheck } from '../checks/own-clock-check.ts';
-import { type OwnClockProbe, probeOwnClock } from '../checks/probes/probe-own-clock.ts';
+import { localClockCheck } from '../checks/own-clock-check.ts';
+import { type LocalClockProbe, probeLocalClock } from '../checks/probes/probe-own-clock.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
-const ownClockWrong = defineFault<{ says: string; hint: string }>('installer/own-clock-wrong', {
+const localClockWrong = defineFault<{ says: string; hint: string }>('installer/own-clock-wrong', {
   kind: 'operator',
   exitCode: 3,
   title: ({ says }) => `Cannot generate secrets or bootstrap etcd with a wrong clock: ${says}`,
@@ -18,17 +18,17 @@ const ownClockWrong = defineFault<{ says: string; hint: string }>('installer/own
  * their time from this computer, or from a machine that it has set. It also runs when no disk is left to write and the
  * other preflight checks are skipped.
  */
-export const ownClockGate = (spec: RackSpec, ports: OwnClockProbe, { checks, overrides }: PlannedFacts): Gate => ({
-  id: ownClockCheck.id,
-  title: ownClockCheck.title,
+export const localClockGate = (spec: RackSpec, ports: LocalClockProbe, { checks, overrides }: PlannedFacts): Gate => ({
+  id: localClockCheck.id,
+  title: localClockCheck.title,
   async check(_found, signal) {
-    const probes = { ownClock: await probeOwnClock(spec, ports, signal) };
-    const { status, says, hint = '' } = ownClockCheck.judge({ spec, rack: { machines: new Map() }, probes });
+    const probes = { ownClock: await probeLocalClock(spec, ports, signal) };
+    const { status, says, hint = '' } = localClockCheck.judge({ spec, rack: { machines: new Map() }, probes });
     if (status !== 'fail') return pass;
-    const reason = overrides.find(({ check }) => check === ownClockCheck.id)?.reason;
-    if (reason === undefined) return stop(ownClockWrong({ says, hint }));
+    const reason = overrides.find(({ check }) => check === localClockCheck.id)?.reason;
+    if (reason === undefined) return stop(localClockWrong({ says, hint }));
     // Overrides that were in the plan are already in the journal.
-    const isKept = checks.some(({ check, override }) => check === ownClockCheck.id && override !== undefined);
-    return isKept ? pass : { kind: 'pass', overridden: [{ check: ownClockCheck.id, says, reason }] };
+    const isRecorded = checks.some(({ check, override }) => check === localClockCheck.id && override !== undefined);
+    return isRecorded ? pass : { kind: 'pass', overridden: [{ check: localClockCheck.id, says, reason }] };
   },
 });

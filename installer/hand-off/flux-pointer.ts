@@ -34,7 +34,7 @@ export const isProvisional = (there: KubeObject | undefined): boolean => there?.
 export const urlOf = (source: KubeObject): string => digText(source, 'spec', 'url') ?? '';
 
 /** Reads the live object with the same kind, name and namespace. */
-export const readAs = ({ apiVersion, kind, metadata }: KubeObject, client: KubeClient, signal: AbortSignal) =>
+export const readLive = ({ apiVersion, kind, metadata }: KubeObject, client: KubeClient, signal: AbortSignal) =>
   client.get(apiVersion, kind, metadata.name, metadata.namespace, signal);
 
 /** The common fields of the hand-off step, which has one id in the journal whatever serves the source. */

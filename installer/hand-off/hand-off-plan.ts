@@ -15,7 +15,7 @@ import { handOffToFlux } from '../steps/hand-off-to-flux.ts';
 import { installPlatform, platformStepId } from '../steps/install-platform.ts';
 import { handOffToCozystack } from './hand-off-to-cozystack.ts';
 
-export interface HandOffSite {
+export interface HandOffOptions {
   readonly spec: RackSpec;
   readonly kube: UseKube;
   /** The objects of `flux.manifest`, adapted to this cluster. */
@@ -28,7 +28,7 @@ export interface HandOffSite {
 }
 
 /** The steps that take an empty cluster to a running platform. */
-export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, after }: HandOffSite): Plan {
+export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, after }: HandOffOptions): Plan {
   const nodesReady = (step: string) => checkNodesReady({ kube, spec, after: [step] });
   if (isCozystack(spec)) return [...handOffToCozystack(spec, manifest, kube, after), nodesReady('cozystack/releases')];
   const { source } = spec.flux;

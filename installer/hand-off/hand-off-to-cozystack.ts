@@ -33,10 +33,10 @@ export function handOffToCozystack(
   after: readonly string[],
 ): Plan {
   const { first, rest } = orderForApply(manifest);
-  const wish = cozystackPackage(spec);
-  const { apiVersion, kind } = wish;
+  const platformPackage = cozystackPackage(spec);
+  const { apiVersion, kind } = platformPackage;
   // The Cozystack operator has no readiness probe. It is working once it has created this object.
-  const offered = { ...referenceTo(wish), kind: 'PackageSource' };
+  const offered = { ...referenceTo(platformPackage), kind: 'PackageSource' };
   return [
     {
       ...applyObjects({
@@ -54,9 +54,9 @@ export function handOffToCozystack(
       title: 'Apply the Cozystack platform Package',
       after: ['cozystack/installer'],
       kube,
-      objects: [wish],
+      objects: [platformPackage],
       read: (client, signal) =>
-        readObjects([referenceTo(wish)], client, signal, [{ apiVersion, kind, condition: 'Ready' }]),
+        readObjects([referenceTo(platformPackage)], client, signal, [{ apiVersion, kind, condition: 'Ready' }]),
     }),
     {
       id: 'cozystack/releases',
@@ -66,11 +66,11 @@ export function handOffToCozystack(
       timeout: minutes(60),
       async check(_past, signal) {
         const all = await kube((client) => readPlatform(spec, client, signal));
-        const open = all.filter(({ state }) => state !== 'ready');
-        const [worst] = open;
+        const notReady = all.filter(({ state }) => state !== 'ready');
+        const [worst] = notReady;
         if (worst === undefined) return done;
         if (worst.state === 'failed') throw releaseStalled(worst);
-        return blocked(`${all.length - open.length} of ${all.length} ready; ${worst.says}`);
+        return blocked(`${all.length - notReady.length} of ${all.length} ready; ${worst.says}`);
       },
     },
   ];

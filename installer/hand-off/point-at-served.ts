@@ -6,7 +6,7 @@ import {
   handOffStep,
   isProvisional,
   provisional,
-  readAs,
+  readLive,
   sourceChanged,
   urlOf,
 } from './flux-pointer.ts';
@@ -34,8 +34,8 @@ export function pointAtServed({ source, kustomization }: FluxPointer, { digest, 
     check: (_past, signal) =>
       kube(async (client) => {
         const [fetching, applying] = [
-          await readAs(source, client, signal),
-          await readAs(kustomization, client, signal),
+          await readLive(source, client, signal),
+          await readLive(kustomization, client, signal),
         ];
         if (applying !== undefined && !isProvisional(applying))
           throw sourceChanged({ wanted: urlOf(source), object: nameOf(applying) });

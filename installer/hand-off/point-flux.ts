@@ -15,7 +15,7 @@ import {
   handOffStep,
   isProvisional,
   provisional,
-  readAs,
+  readLive,
   sourceChanged,
   urlOf,
 } from './flux-pointer.ts';
@@ -35,7 +35,7 @@ export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kub
     ...handOffStep(source),
     check: (past, signal) =>
       kube(async (client) => {
-        const isMoving = isProvisional(await readAs(kustomization, client, signal));
+        const isMoving = isProvisional(await readLive(kustomization, client, signal));
         if (isMoving && !isApplied) return todo<Effect>('still uses the temporary source', { found: 'move' });
         if (!past.confirmed && !isApplied) return todo<Effect>('source not configured yet', { found: 'point' });
         const applied = await readApplied(
@@ -77,9 +77,10 @@ async function readApplied(
   signal: AbortSignal,
 ): Promise<KubeObject | string> {
   const readReady = async (wanted: KubeObject) => {
-    const object = await readAs(wanted, client, signal);
+    const object = await readLive(wanted, client, signal);
     if (object === undefined) return `${nameOf(wanted)} does not exist`;
-    if (!covers(object['spec'], wanted['spec'])) throw sourceChanged({ wanted: urlOf(source), object: nameOf(object) });
+    if (!isSuperset(object['spec'], wanted['spec']))
+      throw sourceChanged({ wanted: urlOf(source), object: nameOf(object) });
     const is = readiness(object);
     if (is.kind === 'stalled') throw fluxStalled({ reason: is.reason });
     return is.kind === 'waiting' ? is.reason : object;
@@ -94,9 +95,9 @@ async function readApplied(
   return `${nameOf(kustomization)}: ${fetched ?? 'a revision'} of its source is not applied yet`;
 }
 
-/** Whether `wished` is a subset of `there`. */
-function covers(there: unknown, wished: unknown): boolean {
-  if (typeof wished !== 'object' || wished === null) return there === wished;
-  if (typeof there !== 'object' || there === null) return false;
-  return Object.entries(wished).every(([key, value]) => covers((there as Record<string, unknown>)[key], value));
+/** Whether `desired` is a subset of `live`. */
+function isSuperset(live: unknown, desired: unknown): boolean {
+  if (typeof desired !== 'object' || desired === null) return live === desired;
+  if (typeof live !== 'object' || live === null) return false;
+  return Object.entries(desired).every(([key, value]) => isSuperset((live as Record<string, unknown>)[key], value));
 }

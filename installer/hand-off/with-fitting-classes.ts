@@ -7,7 +7,7 @@ import type { UseKube } from '../../rack/access/cluster-access.ts';
  * change. Without a Flux source nothing else would, and `replicated` would keep the single replica of a one-machine
  * rack. Existing volumes keep their parameters.
  */
-export function withFittingClasses(step: Step, objects: readonly KubeObject[], kube: UseKube): Step {
+export function recreateStorageClasses(step: Step, objects: readonly KubeObject[], kube: UseKube): Step {
   if (objects.every(({ kind }) => kind !== 'StorageClass')) return step;
   return defineStep<readonly StaleClass[]>({
     ...step,

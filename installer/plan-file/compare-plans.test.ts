@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { StepPast } from '../../core/plan/step.ts';
-import { decodeMachinePast } from '../../rack/memory/machine-past.ts';
+import type { StepHistory } from '../../core/plan/step.ts';
+import { decodeMachineHistory } from '../../rack/memory/machine-past.ts';
 import { type DisksToWrite, disksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
 import { healthySpec, mac, observationOf, rackOf } from '../checks/testing/healthy-rack.ts';
 import { comparePlans } from './compare-plans.ts';
@@ -8,10 +8,10 @@ import { factsOf } from './plan-facts.ts';
 import type { PlanFile } from './plan-file.ts';
 
 const spec = healthySpec;
-const untouched: StepPast = { uncertain: false, confirmed: false };
-const begunOn = (disk: string): StepPast => ({ uncertain: true, confirmed: false, memory: { disk } });
-const memoryOf = (pasts: Readonly<Record<string, StepPast>> = {}) => ({
-  installOf: (machine: string) => decodeMachinePast(pasts[`install/${machine}`] ?? untouched),
+const untouched: StepHistory = { uncertain: false, confirmed: false };
+const begunOn = (disk: string): StepHistory => ({ uncertain: true, confirmed: false, memory: { disk } });
+const memoryOf = (pasts: Readonly<Record<string, StepHistory>> = {}) => ({
+  installOf: (machine: string) => decodeMachineHistory(pasts[`install/${machine}`] ?? untouched),
 });
 
 async function prepare(rack = rackOf(...[1, 2, 3, 4].map((at) => observationOf(at))), pasts = {}) {

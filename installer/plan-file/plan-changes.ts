@@ -2,7 +2,7 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { PlannedChange } from '../../core/plan/plan-view.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { chooseLinks } from '../../rack/machines/choosing/choose-link.ts';
+import { resolveLinks } from '../../rack/machines/choosing/choose-link.ts';
 import { resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
 import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
@@ -34,7 +34,7 @@ export async function planChanges(
       if (talos === undefined || choice?.kind !== 'one') return [];
       const before = talos.mode === 'configured' ? await runningConfig(open, entry) : '';
       if (before === undefined) return [];
-      const links = chooseLinks(entry, talos);
+      const links = resolveLinks(entry, talos);
       const after = renderMachineConfig({ spec, machine: entry, secrets, installDisk: choice.disk, ...links });
       return [[entry.name, diffConfigs(before, after, { minor: contractOf(spec.talos.version), random })] as const];
     }),

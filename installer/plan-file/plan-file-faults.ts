@@ -1,14 +1,14 @@
 import { defineFault } from '../../core/fault.ts';
 
 const untouched = () => 'Nothing was started.';
-const makeAnew = () => 'Create a new plan: rackwright plan install RACK.yaml';
+const createNewPlan = () => 'Create a new plan: rackwright plan install RACK.yaml';
 
 export const planMissing = defineFault<{ path: string }>('installer/plan-missing', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path }) => `The plan file ${path} does not exist`,
   state: untouched,
-  remedy: makeAnew,
+  remedy: createNewPlan,
 });
 
 export const planUnreadable = defineFault<{ path: string; why: string }>('installer/plan-unreadable', {
@@ -16,7 +16,7 @@ export const planUnreadable = defineFault<{ path: string; why: string }>('instal
   exitCode: 4,
   title: ({ path, why }) => `${path} is not a valid plan file: ${why}`,
   state: untouched,
-  remedy: makeAnew,
+  remedy: createNewPlan,
 });
 
 export const planVersionUnknown = defineFault<{ path: string; version: string; known: string }>(
@@ -27,7 +27,7 @@ export const planVersionUnknown = defineFault<{ path: string; version: string; k
     title: ({ path, version, known }) =>
       `${path} has the apiVersion ${version}; this version of Rackwright supports ${known}`,
     state: untouched,
-    remedy: makeAnew,
+    remedy: createNewPlan,
   },
 );
 
@@ -47,7 +47,7 @@ export const planOfOtherRack = defineFault<{ path: string; rack: string; other: 
     title: ({ path, rack, other }) =>
       `${path} is a plan for the rack ${rack}, but its rack file now describes ${other}`,
     state: untouched,
-    remedy: makeAnew,
+    remedy: createNewPlan,
   },
 );
 
@@ -56,7 +56,7 @@ export const rackFileChanged = defineFault<{ path: string; rackFile: string }>('
   exitCode: 3,
   title: ({ path, rackFile }) => `${rackFile} has changed since ${path} was created`,
   state: untouched,
-  remedy: makeAnew,
+  remedy: createNewPlan,
 });
 
 export const factsChanged = defineFault<{ path: string; changes: readonly string[] }>('installer/facts-changed', {

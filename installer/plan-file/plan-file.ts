@@ -24,7 +24,7 @@ export interface PlanFile {
 }
 
 /** The age at which a plan causes a warning. It stays valid as long as no fact has changed. */
-export const planAge: Millis = minutes(8 * 60);
+export const stalePlanAge: Millis = minutes(8 * 60);
 
 const envelope = z.looseObject({ apiVersion: z.string(), kind: z.string() });
 const content = z.strictObject({
@@ -45,8 +45,8 @@ const content = z.strictObject({
 
 /** Renders a plan file as YAML or JSON, with a digest over all other fields. */
 export async function renderPlanFile(file: PlanFile, form: 'json' | 'yaml'): Promise<string> {
-  const sealed = { ...file, digest: await digestOf(file) };
-  return form === 'json' ? `${JSON.stringify(sealed, undefined, 2)}\n` : stringify(sealed);
+  const withDigest = { ...file, digest: await digestOf(file) };
+  return form === 'json' ? `${JSON.stringify(withDigest, undefined, 2)}\n` : stringify(withDigest);
 }
 
 /**

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { FollowConsole, MachinePower } from '../../pxe/index.ts';
-import { giveFingerprints } from '../../rack/file/give-fingerprints.ts';
+import { withFingerprints } from '../../rack/file/give-fingerprints.ts';
 import type { RackFile } from '../../rack/file/parse-rack-file.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import { rackConsoles } from '../../rack/power/rack-consoles.ts';
@@ -45,7 +45,7 @@ async function judge(shown: string) {
   const planned = { name: entry.name, role: entry.role, from: '10.0.0.101', address: entry.address, macs: [] };
   const plan = { rack: 'rack-7', digest: 'd', machines: [planned], steps: [] };
   const view = viewProofs(plan, { spec, rack, memory, consoles: read });
-  const { spec: compared } = giveFingerprints(rackFile, read, 'where none was given');
+  const { spec: compared } = withFingerprints(rackFile, read, 'where none was given');
   const probes = { rack: rackSubject({}).probes, machines: new Map() };
   const results = checkMachine(entry.name, { spec: compared, rack, probes, overrides: [], now });
   const certificate = results.find(({ check }) => check === 'certificate')?.status;

@@ -3,26 +3,26 @@ import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type UseKube } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
-import type { KeepConfig } from '../../rack/memory/config-keeper.ts';
+import type { RecordConfig } from '../../rack/memory/config-keeper.ts';
 import { installStepId } from '../../rack/memory/machine-past.ts';
 import type { TalosClient } from '../../talos/index.ts';
-import { type HandOffSite, handOffPlan } from '../hand-off/hand-off-plan.ts';
+import { type HandOffOptions, handOffPlan } from '../hand-off/hand-off-plan.ts';
 import { type BootstrapEtcd, bootstrapEtcd, joinEtcd } from '../steps/bootstrap-etcd.ts';
 import { checkEtcd } from '../steps/check-etcd.ts';
 import { checkApi, checkNodes, checkSystemPods } from '../steps/check-kubernetes.ts';
 import { checkMachineHealth, type ReadVitals } from '../steps/check-machine-health.ts';
 import { type InstallMachine, installMachine } from '../steps/install-machine.ts';
-import { type KeepSecrets, keepSecrets } from '../steps/keep-secrets.ts';
-import { mendSettings } from '../steps/mend-settings.ts';
+import { type GenerateSecretsDeps, generateSecrets } from '../steps/keep-secrets.ts';
+import { fixKnownIssues } from '../steps/mend-settings.ts';
 import { type WriteAccessFile, writeAccessFile } from '../steps/write-access-file.ts';
 
 /** The clients and files that install steps use. Each step receives only the part that it needs. */
-export interface InstallSite {
+export interface InstallDeps {
   readonly spec: RackSpec;
-  readonly secrets: KeepSecrets;
+  readonly secrets: GenerateSecretsDeps;
   /** Opens an authenticated Talos client for one machine. Fault `installer/no-keys`. */
   readonly talos: <T>(entry: MachineSpec, use: (client: TalosClient) => Promise<T>) => Promise<T>;
-  readonly keepConfig: KeepConfig;
+  readonly recordConfig: RecordConfig;
   /** Shows the operator a warning that does not stop the run. */
   readonly tell: (remark: string) => void;
   readonly machine: (name: string) => InstallMachine;
@@ -38,7 +38,7 @@ export interface InstallSite {
 }
 
 /** The install plan, from machines in maintenance mode to a cluster managed by Flux. */
-export function installPlan(deps: InstallSite, flux: Pick<HandOffSite, 'manifest' | 'run' | 'hasVolumes'>): Plan {
+export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manifest' | 'run' | 'hasVolumes'>): Plan {
   const { spec, secrets, machine, vitals, etcd, etcdCluster, talosconfig, kubeconfig, kube } = deps;
   const gates = [deps.ownClock];
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');
@@ -55,7 +55,7 @@ export function installPlan(deps: InstallSite, flux: Pick<HandOffSite, 'manifest
     }),
   );
   return [
-    { ...keepSecrets(secrets), gates },
+    { ...generateSecrets(secrets), gates },
     { ...writeAccessFile({ ...talosconfig, after: ['secrets'] }), gates },
     // Depend on the talosconfig so that an unwritable folder is noticed before any disk is written.
     ...install(controlPlanes, ['secrets', 'talosconfig']),
@@ -67,10 +67,10 @@ export function installPlan(deps: InstallSite, flux: Pick<HandOffSite, 'manifest
     // A worker's Talos API opens once it reaches a control plane at the VIP, which needs etcd. This also keeps worker
     // disks untouched if the control plane does not come up.
     ...install(workers, ['bootstrap-etcd']),
-    mendSettings({
+    fixKnownIssues({
       spec,
       talos: deps.talos,
-      keepConfig: deps.keepConfig,
+      recordConfig: deps.recordConfig,
       tell: deps.tell,
       after: ['bootstrap-etcd', ...workers.map(({ name }) => installStepId(name))],
     }),

@@ -1,31 +1,31 @@
 import { Fault } from '../../core/fault.ts';
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { askAny } from '../../rack/access/ask-any.ts';
+import { queryAny } from '../../rack/access/ask-any.ts';
 import type { EtcdView } from '../../rack/access/ask-etcd.ts';
-import { askEtcd } from '../../rack/access/ask-etcd.ts';
+import { readEtcdState } from '../../rack/access/ask-etcd.ts';
 import { noKeys } from '../../rack/access/cluster-access.ts';
 import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
 import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
-import { configKeeper } from '../../rack/memory/config-keeper.ts';
+import { configRecorder } from '../../rack/memory/config-keeper.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import {
   connectTalos,
   encodePem,
   installerSchematic,
   pinTalos,
-  readVitals,
+  readTalosNodeHealth,
   renderTalosconfig,
   type TalosClient,
 } from '../../talos/index.ts';
-import { machineUnfit } from '../checks/check-faults.ts';
-import { obstaclesIn } from '../checks/run-checks.ts';
+import { machineChecksFailed } from '../checks/check-faults.ts';
+import { describeBlockers } from '../checks/run-checks.ts';
 import { installGates } from '../gates/install-gates.ts';
-import { ownClockGate } from '../gates/own-clock-gate.ts';
+import { localClockGate } from '../gates/own-clock-gate.ts';
 import { nothingPlanned, type PlannedFacts } from '../gates/planned-facts.ts';
 import { configureMachine } from '../steps/configure-machine.ts';
 import { type InstallProgress, installProgress } from '../steps/install-progress.ts';
-import type { InstallSite } from './install-plan.ts';
+import type { InstallDeps } from './install-plan.ts';
 
 /** What a run may write. Nothing is allowed until a plan has been approved. */
 export interface InstallPermit {
@@ -38,20 +38,20 @@ export interface InstallPermit {
  * The default number of parallel installs. Each pulls the installer image (about 100 MB) through the same registry and
  * uplink. Twenty saturate 1 Gbit/s for about 15 s, and more would only slow each other down.
  */
-const installsAtOnce = 20;
+const defaultParallelInstalls = 20;
 
 /** Connects the install steps to the real machines, cluster and local files. */
-export function openSite(
+export function installDeps(
   open: OpenRack,
   { approved = new Map(), planned = nothingPlanned }: InstallPermit = {},
-): InstallSite {
+): InstallDeps {
   const { secrets, watch, accessFiles, memory } = open;
   const { files, clock } = open.ports;
   const { talos, etcdCluster, kube } = open.cluster;
-  const { emit, parallel = installsAtOnce } = open.options;
+  const { emit, parallel = defaultParallelInstalls } = open.options;
   const { spec } = open.options.rackFile;
   const find = machineFinder({ spec, ...watch });
-  const keepConfig = configKeeper(spec, open);
+  const recordConfig = configRecorder(spec, open);
 
   /** Connects with the cluster credentials or, in maintenance mode, pinned to the certificate that was observed. */
   const reach = async ({ address, mode, fingerprint = '' }: TalosObservation): Promise<TalosClient | undefined> => {
@@ -79,18 +79,18 @@ export function openSite(
       mint: () => secrets.mint(),
     },
     talos,
-    keepConfig,
+    recordConfig,
     tell: (reason) => emit({ type: 'plan.doubted', reason }),
     machine: (name) => {
       const entry = spec.machines.find((one) => one.name === name);
       if (entry === undefined) throw new Error(`the rack file has no machine ${name}`);
-      const obstacles = obstaclesIn(planned.checks.filter(({ machine }) => machine === name));
+      const blockers = describeBlockers(planned.checks.filter(({ machine }) => machine === name));
       return {
         entry,
         talosVersion: spec.talos.version,
         ...(schematic === undefined ? {} : { schematic }),
         approved: approved.get(name),
-        ...(obstacles.length === 0 ? {} : { refused: machineUnfit({ name, failed: obstacles }) }),
+        ...(blockers.length === 0 ? {} : { refused: machineChecksFailed({ name, failed: blockers }) }),
         gates: installGates(entry, planned, open),
         find,
         clock,
@@ -104,31 +104,32 @@ export function openSite(
           // The config contains the cluster secrets, so pin the connection to the machine that was inspected.
           const { address, fingerprint = '' } = observation;
           const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });
-          const keep = (disk: Disk, id: DiskId) => memory.keepDisk(name, disk, id);
+          const keep = (disk: Disk, id: DiskId) => memory.recordDiskLayout(name, disk, id);
           const job = {
             spec,
             entry,
             observation,
             secrets: bundle,
             approved: approved.get(name),
-            keepDisk: keep,
-            keepConfig: (config: string) => keepConfig(name, { config, running: '' }),
+            recordDiskLayout: keep,
+            recordConfig: (config: string) => recordConfig(name, { config, running: '' }),
           };
           await configureMachine(job, client, signal).finally(() => client.close());
         },
       };
     },
-    vitals: (entry, signal) => talos(entry, (client) => readVitals(client, { signal })),
+    vitals: (entry, signal) => talos(entry, (client) => readTalosNodeHealth(client, { signal })),
     etcd: {
-      askEtcd: (entry, signal) => talos(entry, (client) => askEtcd(client, signal)).catch(viewOfSilence),
-      bootstrap: (entry, signal) => talos(entry, (client) => client.bootstrap({ signal })).catch(forgiveRepetition),
+      askEtcd: (entry, signal) => talos(entry, (client) => readEtcdState(client, signal)).catch(unreachableView),
+      bootstrap: (entry, signal) =>
+        talos(entry, (client) => client.bootstrap({ signal })).catch(ignoreAlreadyBootstrapped),
     },
     etcdCluster,
     talosconfig: {
       what: 'talosconfig',
       path: accessFiles.talosconfig,
       files,
-      isCurrent: async (text) => holds(text, (await secrets.read())?.osCa.crt, endpoints),
+      isCurrent: async (text) => isForCluster(text, (await secrets.read())?.osCa.crt, endpoints),
       make: async () => {
         const keys = await secrets.keys();
         if (keys === undefined) throw noKeys({ path: secrets.path });
@@ -141,21 +142,21 @@ export function openSite(
       path: accessFiles.kubeconfig,
       files,
       isCurrent: async (text) =>
-        holds(text, (await secrets.read())?.kubernetesCa.crt, [`https://${spec.network.vip}:6443`]),
+        isForCluster(text, (await secrets.read())?.kubernetesCa.crt, [`https://${spec.network.vip}:6443`]),
       // Any control plane can generate it, and one may be down.
-      make: (signal) => askAny(controlPlanes, (entry) => talos(entry, (client) => client.kubeconfig({ signal }))),
+      make: (signal) => queryAny(controlPlanes, (entry) => talos(entry, (client) => client.kubeconfig({ signal }))),
       onWritten: written('Kubernetes API credentials'),
     },
     kube,
-    ownClock: ownClockGate(spec, open.ports, planned),
+    ownClock: localClockGate(spec, open.ports, planned),
   };
 }
 
 /** Whether a talosconfig or kubeconfig is for this cluster: it contains the CA and the endpoints. */
-const holds = (text: string, ca: string | undefined, places: readonly string[]) =>
+const isForCluster = (text: string, ca: string | undefined, places: readonly string[]) =>
   ca !== undefined && [encodePem(ca), ...places].every((part) => text.includes(part));
 
-function viewOfSilence(thrown: unknown): EtcdView {
+function unreachableView(thrown: unknown): EtcdView {
   if (thrown instanceof Fault && thrown.kind === 'environment') return { kind: 'unclear', reason: thrown.message };
   throw thrown;
 }
@@ -164,7 +165,7 @@ function viewOfSilence(thrown: unknown): EtcdView {
  * Ignores the error for a machine whose etcd already has data. The bootstrap has then happened, and the next check
  * confirms it.
  */
-function forgiveRepetition(thrown: unknown): void {
+function ignoreAlreadyBootstrapped(thrown: unknown): void {
   if (thrown instanceof Fault && thrown.code === 'talos/already-exists') return;
   throw thrown;
 }

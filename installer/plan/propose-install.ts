@@ -4,7 +4,7 @@ import { type CheckResult, isBlocking } from '../../core/plan/check-result.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { discoverRack } from '../../rack/discovery/discover-rack.ts';
-import { giveFingerprints } from '../../rack/file/give-fingerprints.ts';
+import { withFingerprints } from '../../rack/file/give-fingerprints.ts';
 import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
 import { machineOf, settingsAfter } from '../../rack/memory/check-settings.ts';
 import { ensureNoRotation } from '../../rack/memory/sealed/ca-rotation.ts';
@@ -19,17 +19,17 @@ import { catalog } from '../checks/catalog.ts';
 import { checksFailed } from '../checks/check-faults.ts';
 import type { Override } from '../checks/override.ts';
 import { probeRack } from '../checks/probes/probe-rack.ts';
-import { checkMachine, checkRack, obstaclesIn } from '../checks/run-checks.ts';
+import { checkMachine, checkRack, describeBlockers } from '../checks/run-checks.ts';
 import type { PlannedFacts } from '../gates/planned-facts.ts';
-import type { InstallSite } from './install-plan.ts';
-import { openSite } from './install-site.ts';
+import type { InstallDeps } from './install-plan.ts';
+import { installDeps } from './install-site.ts';
 import { ensureNoneReturned } from './refuse-install.ts';
 
-export interface InstallWish {
+export interface InstallRequest {
   readonly overrides: readonly Override[];
   readonly discoveryTimeout: Millis;
   readonly approval: Approval;
-  readonly planOf: (deps: InstallSite) => Plan;
+  readonly planOf: (deps: InstallDeps) => Plan;
   /** Selects the machines to wait for and install. Default: all in the rack file. */
   readonly concerns?: (machine: string) => boolean;
   /** The message for a successful run. */
@@ -50,7 +50,7 @@ export interface InstallProposal extends Proposal<ReadonlyMap<string, DiskId>> {
  */
 export async function proposeInstall(
   open: OpenRack,
-  { overrides, discoveryTimeout, approval, planOf, concerns, done, next }: InstallWish,
+  { overrides, discoveryTimeout, approval, planOf, concerns, done, next }: InstallRequest,
 ): Promise<InstallProposal | { readonly early: RunOutcome }> {
   const { memory, ports, options } = open;
   const { emit, pause } = options;
@@ -67,7 +67,7 @@ export async function proposeInstall(
   const checks: CheckResult[] = [];
   if (names.length > 0) {
     const probes = await probeRack(names, { spec, rack, ports, signal: pause });
-    const { spec: compared } = giveFingerprints(options.rackFile, consoles, 'where none was given');
+    const { spec: compared } = withFingerprints(options.rackFile, consoles, 'where none was given');
     const input = { spec: compared, rack, probes, overrides, now: ports.clock.now().getTime() };
     checks.push(...checkRack(input), ...names.flatMap((name) => checkMachine(name, input)));
     for (const result of checks) {
@@ -90,27 +90,27 @@ export async function proposeInstall(
     certificates: certificatesToTrust(now),
     contents: new Map([...disks].map(([name, { disk }]) => [name, foundOn(disk)])),
   };
-  const steps = planOf(openSite(open, { planned }));
+  const steps = planOf(installDeps(open, { planned }));
   const isDone = names.length === 0 && (await isAllDone(steps, open));
   // Machines outside this install keep their recorded settings.
-  const isBrought = (path: string) => concerns?.(machineOf(path)?.name ?? '') ?? true;
-  const settings = settingsAfter(spec, memory, isBrought);
+  const isApplied = (path: string) => concerns?.(machineOf(path)?.name ?? '') ?? true;
+  const settings = settingsAfter(spec, memory, isApplied);
   const view = viewProofs(await viewPlan({ spec, rack, disks, checks, blocked }, isDone ? [] : steps), now);
   return {
     rack,
     view,
     disks,
     async ensureReady() {
-      await memory.keepOverrides(checks);
-      const whole = checks.filter(({ machine }) => machine === undefined);
+      await memory.recordOverrides(checks);
+      const rackResults = checks.filter(({ machine }) => machine === undefined);
       const isNothingLeft = names.length > 0 && disks.size === 0;
-      const failed = obstaclesIn(isNothingLeft ? checks : whole);
+      const failed = describeBlockers(isNothingLeft ? checks : rackResults);
       if (failed.length > 0) throw checksFailed({ failed });
       return undefined;
     },
     ask: () => approvePlan(view, disks, { memory, approval, settings, clock: ports.clock, emit }),
     assumed: new Map([...disks].map(([name, { id }]) => [name, id])),
-    plan: (approved) => planOf(openSite(open, { approved, planned })),
+    plan: (approved) => planOf(installDeps(open, { approved, planned })),
     done,
     ...(next === undefined ? {} : { next }),
   };

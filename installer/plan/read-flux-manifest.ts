@@ -1,7 +1,7 @@
 import {
-  arrangeFlux,
+  adaptFluxManifest,
   flux,
-  fluxLacks,
+  fluxManifestProblem,
   isCozystack,
   type KubeObject,
   parseManifests,
@@ -22,16 +22,19 @@ const manifestMissing = defineFault<{ path: string }>('installer/flux-manifest-m
     'Download the install.yaml of a Flux release to that path and keep it with the rack file, or correct flux.manifest.',
 });
 
-const otherManifest = defineFault<{ path: string; isOfCozystack: boolean }>('installer/manifest-of-other-profile', {
-  kind: 'operator',
-  exitCode: 4,
-  title: ({ path, isOfCozystack }) => `${path} is ${isOfCozystack ? '' : 'not '}the Cozystack installer`,
-  state: () => 'Nothing was started.',
-  remedy: () =>
-    'With platform.profile: cozystack, flux.manifest must name the cozystack-operator-talos.yaml of a Cozystack release. With any other profile it must name the install.yaml of Flux.',
-});
+const wrongProfileManifest = defineFault<{ path: string; isOfCozystack: boolean }>(
+  'installer/manifest-of-other-profile',
+  {
+    kind: 'operator',
+    exitCode: 4,
+    title: ({ path, isOfCozystack }) => `${path} is ${isOfCozystack ? '' : 'not '}the Cozystack installer`,
+    state: () => 'Nothing was started.',
+    remedy: () =>
+      'With platform.profile: cozystack, flux.manifest must name the cozystack-operator-talos.yaml of a Cozystack release. With any other profile it must name the install.yaml of Flux.',
+  },
+);
 
-const fluxUnfit = defineFault<{ path: string; why: string }>('installer/flux-unfit-for-platform', {
+const fluxIncompatible = defineFault<{ path: string; why: string }>('installer/flux-unfit-for-platform', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path, why }) => `${path} cannot install the platform: ${why}`,
@@ -53,10 +56,10 @@ export async function readFluxManifest(
   const isOfCozystack = objects.some(
     ({ kind, metadata }) => kind === 'Deployment' && metadata.name === 'cozystack-operator',
   );
-  if (isOfCozystack !== isCozystack(spec)) throw otherManifest({ path, isOfCozystack });
+  if (isOfCozystack !== isCozystack(spec)) throw wrongProfileManifest({ path, isOfCozystack });
   if (isOfCozystack) return objects;
   const hasPlatform = platformLayers(spec).length > 0;
-  const why = hasPlatform ? fluxLacks(objects) : undefined;
-  if (why !== undefined) throw fluxUnfit({ path, why });
-  return withPinnedImages(arrangeFlux(objects, { ...spec.cluster, hasPlatform }), pinsOf(spec));
+  const why = hasPlatform ? fluxManifestProblem(objects) : undefined;
+  if (why !== undefined) throw fluxIncompatible({ path, why });
+  return withPinnedImages(adaptFluxManifest(objects, { ...spec.cluster, hasPlatform }), pinsOf(spec));
 }

@@ -1,7 +1,7 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
-import { whyRemoved } from '../../rack/memory/removed-machines.ts';
+import { describeRemoval } from '../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 
 const joinsCluster = defineFault<{ names: readonly string[] }>('installer/joins-a-cluster', {
@@ -41,6 +41,6 @@ export function ensureNoneReturned({ memory, options: { rackFile } }: OpenRack, 
     const resolution = resolveMachine(entry, rackFile.spec, rack);
     const machine = resolution.kind === 'found' ? resolution.machine : undefined;
     const removed = machine?.talos?.mode === 'configured' ? memory.findRemoved(machine.macs) : undefined;
-    if (removed !== undefined) throw machineReturned({ name: entry.name, why: whyRemoved(removed) });
+    if (removed !== undefined) throw machineReturned({ name: entry.name, why: describeRemoval(removed) });
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseRackFile } from '../../rack/file/parse-rack-file.ts';
-import { handedOff } from './whole-install.ts';
+import { handOffOutcome } from './whole-install.ts';
 
 const ending = (machine: string, platform = '', hasVolumes = false) => {
   const text = `
@@ -17,7 +17,7 @@ machines:
 flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://r/x', tag: latest } }
 ${platform}`;
   const rackFile = parseRackFile('lab.yaml', text);
-  return handedOff({
+  return handOffOutcome({
     accessFiles: { kubeconfig: 'k', talosconfig: 't' },
     memory: { hasVolumes: () => hasVolumes },
     options: { rackFile },

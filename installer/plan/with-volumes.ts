@@ -2,7 +2,7 @@ import { platformLayers } from '../../cluster/index.ts';
 import type { RackJob } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { installPlatform } from '../steps/install-platform.ts';
-import { handedOff, waitsForPools } from './whole-install.ts';
+import { handOffOutcome, waitsForPools } from './whole-install.ts';
 
 /**
  * Extends an install to the whole platform. Once LINSTOR runs, `pools` runs with its own plan and prompt, and then the
@@ -21,7 +21,7 @@ export const withVolumes = (install: RackJob, pools: Pick<RackJob, 'work'>): Rac
     const isFollowed = rack.memory.hasVolumes() && rackFile.spec.flux.source !== undefined;
     const layers = isFollowed ? platformLayers(rackFile.spec) : [];
     const waited = await rack.execute(installPlatform({ kube: rack.cluster.kube, layers, isFollowed, after: [] }));
-    const { done, next } = handedOff(rack);
+    const { done, next } = handOffOutcome(rack);
     return outcomeOf(waited) ?? { kind: 'done', what: done, next };
   },
 });

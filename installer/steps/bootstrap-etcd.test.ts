@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StepPast } from '../../core/plan/step.ts';
+import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type EtcdView } from '../../rack/access/ask-etcd.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
@@ -20,7 +20,7 @@ const member = (...hostnames: string[]): EtcdView => ({
   kind: 'member',
   members: hostnames.map((hostname) => ({ hostname: hostname.replace('?', ''), isLearner: hostname.endsWith('?') })),
 });
-const never: StepPast = { uncertain: false, confirmed: false };
+const never: StepHistory = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 
 function site(...views: EtcdView[]) {

@@ -33,20 +33,20 @@ export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: Boot
       const other = views.find(({ view }) => view.kind === 'member');
       // A cluster that has members exists, even if the bootstrap machine has since been replaced.
       if (past.confirmed && other !== undefined) return done;
-      const told = past.memory?.['machine'];
-      const toldEntry = controlPlanes.find((entry) => entry.name === told);
-      if (told !== undefined && toldEntry === undefined) {
+      const recorded = past.memory?.['machine'];
+      const recordedEntry = controlPlanes.find((entry) => entry.name === recorded);
+      if (recorded !== undefined && recordedEntry === undefined) {
         const unclear = views.find(({ view }) => view.kind === 'unclear');
         if (past.confirmed && unclear?.view.kind === 'unclear')
           return blocked(`${unclear.entry.name}: ${unclear.view.reason}`);
-        throw bootstrapMachineGone({ machine: told });
+        throw bootstrapMachineGone({ machine: recorded });
       }
-      const chosen = toldEntry ?? first;
+      const chosen = recordedEntry ?? first;
       if (chosen === undefined) return blocked('the rack file has no control plane');
       const own = views.find(({ entry }) => entry === chosen)?.view;
       if (own?.kind === 'member') return done;
       if (own?.kind === 'unclear') return blocked(`${chosen.name}: ${own.reason}`);
-      if (other !== undefined && told === undefined) {
+      if (other !== undefined && recorded === undefined) {
         throw etcdElsewhere({ machine: other.entry.name, chosen: chosen.name });
       }
       if (other !== undefined)

@@ -1,7 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { askEtcdCluster } from '../../rack/access/etcd-cluster.ts';
+import { queryEtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import {
   EtcdMemberAlarm_AlarmType as AlarmType,
   EtcdAlarmListResponseSchema,
@@ -9,7 +9,7 @@ import {
 } from '../../talos/gen/machine/etcd_pb.ts';
 import { EtcdMemberListResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
 import { connectTalos } from '../../talos/index.ts';
-import { createAuthority } from '../../talos/keys/certificates/certificate.ts';
+import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
@@ -25,7 +25,7 @@ describe('checkEtcd', () => {
 
   /** The only control plane of a rack, whose etcd raises these alarms. */
   async function ask(alarms: readonly AlarmType[]) {
-    const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, { clock, random: trueRandom });
+    const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, { clock, random: trueRandom });
     const server = await serveTalos({
       authority,
       demandsClientCertificate: false,
@@ -55,7 +55,7 @@ describe('checkEtcd', () => {
       client.close();
       server.close();
     };
-    const step = checkEtcd({ ask: (signal) => askEtcdCluster([entry], (_, use) => use(client), signal), after: [] });
+    const step = checkEtcd({ ask: (signal) => queryEtcdCluster([entry], (_, use) => use(client), signal), after: [] });
     return step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import type { TalosService, Vitals } from '../../talos/index.ts';
+import type { TalosNodeHealth, TalosService } from '../../talos/index.ts';
 import { checkMachineHealth } from './check-machine-health.ts';
 
 const entry: MachineSpec = { name: 'cp-1', role: 'controlplane', address: '10.0.0.11', disk: { serial: 'S' } };
@@ -26,7 +26,7 @@ const service = (id: string, more: Partial<TalosService> = {}): TalosService => 
   ...more,
 });
 const needed = ['machined', 'apid', 'trustd', 'etcd', 'kubelet'];
-const well: Vitals = {
+const well: TalosNodeHealth = {
   services: needed.map((id) => service(id)),
   staticPods: [{ name: 'kube-system/kube-apiserver' }],
   diagnostics: [],
@@ -39,7 +39,7 @@ const ask = (
     vitals,
     role,
     talos = 'v1.13.9',
-  }: { gateway?: string; vitals?: Partial<Vitals>; role?: 'worker'; talos?: string } = {},
+  }: { gateway?: string; vitals?: Partial<TalosNodeHealth>; role?: 'worker'; talos?: string } = {},
 ) =>
   checkMachineHealth(
     { ...entry, ...(role === undefined ? {} : { role }) },
@@ -99,7 +99,7 @@ describe('checkMachineHealth', () => {
     expect(await ask(cordoned, 'flannel')).toEqual({ kind: 'done' });
   });
 
-  it.each<[string, Partial<Vitals>, RegExp]>([
+  it.each<[string, Partial<TalosNodeHealth>, RegExp]>([
     [
       'a service is not started',
       { services: well.services.filter(({ id }) => id !== 'trustd') },

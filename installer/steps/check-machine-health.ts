@@ -2,11 +2,11 @@ import { blocked, done, type Step } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
-import type { Vitals } from '../../talos/index.ts';
-import { problemsOf, unmetOf } from './judge-vitals.ts';
+import type { TalosNodeHealth } from '../../talos/index.ts';
+import { machineProblems, unmetTalosConditions } from './judge-vitals.ts';
 
 /** Reads a machine's services, static pods and diagnostics at its own address. */
-export type ReadVitals = (entry: MachineSpec, signal: AbortSignal) => Promise<Vitals>;
+export type ReadVitals = (entry: MachineSpec, signal: AbortSignal) => Promise<TalosNodeHealth>;
 
 /**
  * Waits until one machine is healthy: its Talos stage, conditions, services, static pods and diagnostics, read at its
@@ -27,7 +27,7 @@ export function checkMachineHealth(
       const observation = await find(entry, signal);
       if (observation.mode !== 'configured') return blocked('is in maintenance mode');
       const { stage } = observation;
-      const unmet = unmetOf(observation, spec);
+      const unmet = unmetTalosConditions(observation, spec);
       if (unmet.length > 0) {
         const isPulling = unmet.some((condition) => condition.includes('kubelet'));
         const { kubeletPull } = isPulling ? await vitals(entry, signal) : {};
@@ -35,7 +35,7 @@ export function checkMachineHealth(
         return blocked(`${stage}; waiting for ${unmet.join(', ')}${pull}`);
       }
       if (stage !== 'running') return blocked(stage);
-      const problems = problemsOf(await vitals(entry, signal), entry, spec);
+      const problems = machineProblems(await vitals(entry, signal), entry, spec);
       return problems.length === 0 ? done : blocked(problems.join('; '));
     },
   };

@@ -29,8 +29,8 @@ const job = (approved: string | undefined, ...disks: Disk[]): ConfigureMachine =
   observation: { address: '10.0.0.200', links: [], addresses: [], disks } as unknown as TalosObservation,
   secrets: {} as ConfigureMachine['secrets'],
   approved: approved as DiskId | undefined,
-  keepDisk: async () => undefined,
-  keepConfig: async () => undefined,
+  recordDiskLayout: async () => undefined,
+  recordConfig: async () => undefined,
 });
 
 describe('configureMachine', () => {
@@ -54,7 +54,7 @@ describe('configureMachine', () => {
     const [entry] = healthySpec.machines;
     const did: string[] = [];
     const client = { applyConfiguration: async () => void did.push('sent') } as unknown as TalosClient;
-    const keepDisk = async ({ path }: Disk, id: DiskId) => void did.push(`kept ${path}, ${id}`);
+    const recordDiskLayout = async ({ path }: Disk, id: DiskId) => void did.push(`kept ${path}, ${id}`);
     await configureMachine(
       {
         spec: healthySpec,
@@ -62,8 +62,8 @@ describe('configureMachine', () => {
         observation: observationOf(1),
         secrets: fakeSecrets,
         approved: 'serial S1' as DiskId,
-        keepDisk,
-        keepConfig: async () => void did.push('kept the config'),
+        recordDiskLayout,
+        recordConfig: async () => void did.push('kept the config'),
       },
       client,
       new AbortController().signal,

@@ -1,7 +1,7 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { chooseLinks } from '../../rack/machines/choosing/choose-link.ts';
+import { resolveLinks } from '../../rack/machines/choosing/choose-link.ts';
 import { type DiskId, resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
 import {
   contractOf,
@@ -28,9 +28,9 @@ export interface ConfigureMachine {
   readonly secrets: TalosSecrets;
   readonly approved: DiskId | undefined;
   /** Records the disk's contents right before it is written. */
-  readonly keepDisk: (disk: Disk, id: DiskId) => Promise<void>;
+  readonly recordDiskLayout: (disk: Disk, id: DiskId) => Promise<void>;
   /** Records the config that is sent. */
-  readonly keepConfig: (config: string) => Promise<void>;
+  readonly recordConfig: (config: string) => Promise<void>;
 }
 
 /**
@@ -38,7 +38,7 @@ export interface ConfigureMachine {
  * must be the approved one, or the fault is `installer/disk-changed`.
  */
 export async function configureMachine(
-  { spec, entry, observation, secrets, approved, keepDisk, keepConfig }: ConfigureMachine,
+  { spec, entry, observation, secrets, approved, recordDiskLayout, recordConfig }: ConfigureMachine,
   client: Pick<TalosClient, 'applyConfiguration'>,
   signal: AbortSignal,
 ): Promise<void> {
@@ -47,11 +47,11 @@ export async function configureMachine(
   if (choice.kind !== 'one' || now !== approved) {
     throw diskChanged({ name: entry.name, approved: approved ?? 'none', now });
   }
-  const links = chooseLinks(entry, observation);
+  const links = resolveLinks(entry, observation);
   const config = renderMachineConfig({ spec, machine: entry, secrets, installDisk: choice.disk, ...links });
   const [problem] = validateConfig(config, { minor: contractOf(spec.talos.version), machine: observation });
   if (problem !== undefined) throw configInvalid({ name: entry.name, where: problem.path, why: problem.message });
-  await keepDisk(choice.disk, choice.id);
-  await keepConfig(config);
+  await recordDiskLayout(choice.disk, choice.id);
+  await recordConfig(config);
   await client.applyConfiguration({ config, mode: 'AUTO' }, { signal });
 }

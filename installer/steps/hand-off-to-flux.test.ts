@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient, KubeObject } from '../../cluster/index.ts';
-import type { Step, StepPast } from '../../core/plan/step.ts';
+import type { Step, StepHistory } from '../../core/plan/step.ts';
 import { handOffToFlux } from './hand-off-to-flux.ts';
 
-const never: StepPast = { uncertain: false, confirmed: false };
+const never: StepHistory = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 const object = (apiVersion: string, kind: string, name: string, more: object = {}): KubeObject => ({
   apiVersion,

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
-import type { StepPast } from '../../core/plan/step.ts';
+import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { seconds } from '../../core/values/millis.ts';
 import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
-import { WorkLog } from '../../talos/index.ts';
+import { ActivityLog } from '../../talos/index.ts';
 import { talosUnreachable } from '../../talos/wire/talos-faults.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { machineUnfit } from '../checks/check-faults.ts';
+import { machineChecksFailed } from '../checks/check-faults.ts';
 import { installMachine } from './install-machine.ts';
 
 const entry: MachineSpec = {
@@ -45,8 +45,8 @@ const configured: TalosObservation = {
   bootMark: 'boot-2',
   systemDisk: 'sda',
 };
-const never: StepPast = { uncertain: false, confirmed: false };
-const begun: StepPast = { uncertain: true, confirmed: false, memory: { bootMark: 'boot-1', disk: 'serial S1' } };
+const never: StepHistory = { uncertain: false, confirmed: false };
+const begun: StepHistory = { uncertain: true, confirmed: false, memory: { bootMark: 'boot-1', disk: 'serial S1' } };
 
 function step(
   observation: TalosObservation,
@@ -59,7 +59,7 @@ function step(
   } = {},
 ) {
   const configuredAs: string[] = [];
-  const heard = new WorkLog();
+  const heard = new ActivityLog();
   for (const line of more.log ?? []) heard.hear(line);
   let now: TalosObservation | Fault = observation;
   const { check, apply } = installMachine({
@@ -86,7 +86,7 @@ function step(
     now = talosUnreachable({ at: '10.0.0.11:50000', call: 'Version', reason: 'no answer in time' });
   };
   return {
-    check: (past: StepPast) => check(past, signal),
+    check: (past: StepHistory) => check(past, signal),
     apply: () => apply!(observation, signal),
     configuredAs,
     becomes,
@@ -105,7 +105,7 @@ describe('installMachine', () => {
   });
 
   it('refuses a machine that a preflight check blocked, but is done if it is already installed', async () => {
-    const refused = machineUnfit({ name: 'cp-1', failed: ['cpu: It has 0 cores.'] });
+    const refused = machineChecksFailed({ name: 'cp-1', failed: ['cpu: It has 0 cores.'] });
     await expect(step(maintenance, { refused }).check(never)).rejects.toMatchObject({
       code: 'installer/machine-unfit',
     });

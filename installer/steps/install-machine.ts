@@ -1,15 +1,15 @@
 import { Fault, faultFrom } from '../../core/fault.ts';
 import { identityMacs, type TalosObservation } from '../../core/machines/machine.ts';
 import type { Gate } from '../../core/plan/gate.ts';
-import { blocked, defineStep, done, type Step, type StepPast, todo, type Verdict } from '../../core/plan/step.ts';
+import { blocked, defineStep, done, type Step, type StepHistory, todo, type Verdict } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
 import { type DiskId, idOf, resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
-import { leftoverInstall, takesItselfForInstalled } from '../../rack/machines/machine-faults.ts';
-import { decodeMachinePast, encodeTold, installStepId } from '../../rack/memory/machine-past.ts';
-import { compareSchematic, renderWork } from '../../talos/index.ts';
+import { leftoverInstall, powerCycleRequired } from '../../rack/machines/machine-faults.ts';
+import { decodeMachineHistory, encodeMachineSnapshot, installStepId } from '../../rack/memory/machine-past.ts';
+import { compareSchematic, renderBootActivity } from '../../talos/index.ts';
 import type { InstallProgress } from './install-progress.ts';
 import {
   diskChanged,
@@ -46,7 +46,7 @@ export interface InstallMachine {
  * Talos may take a moment to leave maintenance mode after accepting a config. No change for this long means that the
  * config had no effect.
  */
-const settleSpan: Millis = seconds(15);
+const noEffectTimeout: Millis = seconds(15);
 
 /**
  * Installs Talos on one machine. It is done when the machine has rebooted from the approved disk, accepts the cluster
@@ -58,14 +58,14 @@ export function installMachine(options: InstallMachine): Step {
   const { name } = entry;
   let unchangedSince: Millis | undefined;
   /** Whether this run has sent the config. */
-  let isTold = false;
+  let isConfigSent = false;
 
   const installing = (observation: TalosObservation): Verdict<never> => {
     const { now } = progress.follow(observation);
-    return blocked(`installing Talos ${talosVersion}${now === undefined ? '' : `: ${renderWork(now)}`}`);
+    return blocked(`installing Talos ${talosVersion}${now === undefined ? '' : `: ${renderBootActivity(now)}`}`);
   };
   /** The status of a machine that is unreachable after its config was applied: it is installing or rebooting. */
-  const silent = ({ message }: Fault): Verdict<never> =>
+  const unreachable = ({ message }: Fault): Verdict<never> =>
     blocked(
       progress.heard.isInstalled
         ? `installed; rebooting from disk: ${message}`
@@ -74,14 +74,14 @@ export function installMachine(options: InstallMachine): Step {
 
   const checkInMaintenance = async (
     observation: TalosObservation,
-    past: StepPast,
+    past: StepHistory,
     signal: AbortSignal,
     unchangedBefore?: Millis,
   ): Promise<Verdict<TalosObservation>> => {
     const { address, bootMark, stage, systemDisk, disks, links } = observation;
     if (stage === 'installing') return installing(observation);
     if (stage !== 'maintenance' || bootMark === '') return blocked(`in maintenance mode, still ${stage}`);
-    if (past.uncertain && decodeMachinePast(past).bootMark !== bootMark) {
+    if (past.uncertain && decodeMachineHistory(past).bootMark !== bootMark) {
       const lastWords = await progress.lastWords(observation, signal);
       const meta = systemDisk === undefined ? undefined : `/dev/${systemDisk}`;
       throw installFailed({ name, address, disk: approved ?? 'matching its selector', meta, lastWords });
@@ -90,7 +90,7 @@ export function installMachine(options: InstallMachine): Step {
       if (past.uncertain) return blocked('has started writing its disk');
       throw leftoverInstall({ name, disk: `/dev/${systemDisk}` });
     }
-    if (observation.holdsMeta) return blocked(takesItselfForInstalled(name));
+    if (observation.holdsMeta) return blocked(powerCycleRequired(name));
     if (refused !== undefined) throw refused;
     const resolution = resolveDisk(entry.disk, disks);
     if (resolution.kind === 'none') return blocked('no disk matches its selector yet');
@@ -101,13 +101,13 @@ export function installMachine(options: InstallMachine): Step {
     }
     // The firmware may boot from any interface, including the one in the rack file if Talos did not report it.
     const macs = [...new Set([...(entry.mac === undefined ? [] : [entry.mac]), ...identityMacs({ links })])];
-    const memory = encodeTold({ bootMark, disk: approved, macs });
+    const memory = encodeMachineSnapshot({ bootMark, disk: approved, macs });
     const waits = `in maintenance mode at ${address}`;
     if (!past.uncertain) return todo(waits, { found: observation, memory });
     unchangedSince = unchangedBefore ?? clock.monotonic();
-    if (clock.monotonic() - unchangedSince < settleSpan) {
+    if (clock.monotonic() - unchangedSince < noEffectTimeout) {
       return blocked(
-        isTold
+        isConfigSent
           ? 'config applied; waiting for the install to start'
           : 'an earlier run applied the config; waiting to see whether the install starts',
       );
@@ -115,12 +115,12 @@ export function installMachine(options: InstallMachine): Step {
     return todo(`${waits}; the config had no effect`, { found: observation, memory, untouched: true });
   };
 
-  const checkConfigured = (observation: TalosObservation, past: StepPast): Verdict<never> => {
+  const checkConfigured = (observation: TalosObservation, past: StepHistory): Verdict<never> => {
     const { stage, bootMark, systemDisk, disks, version, image } = observation;
-    const isSameBoot = decodeMachinePast(past).bootMark === bootMark;
+    const isSameBoot = decodeMachineHistory(past).bootMark === bootMark;
     // Talos always reboots after an install, so reaching the booting stage in the same boot means that it skipped the
     // install.
-    if (isSameBoot && stage === 'booting') return blocked(`not installing: ${takesItselfForInstalled(name)}`);
+    if (isSameBoot && stage === 'booting') return blocked(`not installing: ${powerCycleRequired(name)}`);
     if (stage === 'installing' || isSameBoot) return installing(observation);
     if (stage !== 'booting' && stage !== 'running') return blocked(stage);
     const disk = disks.find((one) => one.name === systemDisk);
@@ -154,7 +154,7 @@ export function installMachine(options: InstallMachine): Step {
         if (!past.uncertain || fault.kind !== 'environment') throw fault;
         return fault;
       });
-      if (observation instanceof Fault) return silent(observation);
+      if (observation instanceof Fault) return unreachable(observation);
       if (observation.mode === 'configured') return checkConfigured(observation, past);
       return checkInMaintenance(observation, past, signal, unchangedBefore);
     },
@@ -164,7 +164,7 @@ export function installMachine(options: InstallMachine): Step {
       const isSame = now.bootMark === found.bootMark && now.fingerprint === found.fingerprint;
       if (now.mode !== 'maintenance' || now.stage !== 'maintenance' || !isSame) throw machineChanged({ name });
       await configure(now, signal);
-      isTold = true;
+      isConfigSent = true;
     },
   });
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type KubeClient, type KubeObject, platformLayers } from '../../cluster/index.ts';
-import type { StepPast } from '../../core/plan/step.ts';
+import type { StepHistory } from '../../core/plan/step.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { installPlatform } from './install-platform.ts';
 
-const never: StepPast = { uncertain: false, confirmed: false };
+const never: StepHistory = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 const layers = platformLayers(rackWith({}));
 

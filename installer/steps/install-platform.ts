@@ -2,7 +2,7 @@ import { type Layer, readLayer } from '../../cluster/index.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { withFittingClasses } from '../hand-off/with-fitting-classes.ts';
+import { recreateStorageClasses } from '../hand-off/with-fitting-classes.ts';
 import { applyObjects } from './apply-objects.ts';
 
 export interface InstallPlatform {
@@ -27,7 +27,7 @@ export function installPlatform({ kube, layers, isFollowed, after }: InstallPlat
       objects,
       read: (client, signal) => readLayer(layer, client, { isFollowed }, signal),
     });
-    if (!isFollowed && apply !== undefined) return withFittingClasses({ ...step, apply }, objects, kube);
+    if (!isFollowed && apply !== undefined) return recreateStorageClasses({ ...step, apply }, objects, kube);
     return { ...step, check: (past, signal) => step.check({ ...past, confirmed: true }, signal) };
   });
 }

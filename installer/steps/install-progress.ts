@@ -1,13 +1,13 @@
 import { Fault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
-import { type TalosClient, WorkLog } from '../../talos/index.ts';
+import { ActivityLog, type TalosClient } from '../../talos/index.ts';
 
 /** Follows a machine's log during its install, for progress and for the last lines before a failure. */
 export interface InstallProgress {
   /** Starts following the log in the background, once per boot, and returns what has been read so far. */
-  follow(observation: TalosObservation): WorkLog;
+  follow(observation: TalosObservation): ActivityLog;
   /** The log of the boot that was followed last. */
-  readonly heard: WorkLog;
+  readonly heard: ActivityLog;
   /** The last lines before the install failed or, if that boot was not followed, those of the next boot. */
   lastWords(observation: TalosObservation, signal: AbortSignal): Promise<readonly string[]>;
 }
@@ -24,9 +24,9 @@ export interface InstallProgressOptions {
  */
 export function installProgress({ connect }: InstallProgressOptions): InstallProgress {
   let followed: string | undefined;
-  let heard = new WorkLog();
+  let heard = new ActivityLog();
 
-  const listen = async (observation: TalosObservation, log: WorkLog) => {
+  const listen = async (observation: TalosObservation, log: ActivityLog) => {
     const client = await connect(observation);
     if (client === undefined) return;
     try {
@@ -40,7 +40,7 @@ export function installProgress({ connect }: InstallProgressOptions): InstallPro
     follow(observation) {
       if (observation.mode === 'configured' && followed !== observation.bootMark) {
         followed = observation.bootMark;
-        heard = new WorkLog();
+        heard = new ActivityLog();
         // The stream ends with an error at the reboot that follows every install. Missing log lines are acceptable.
         void listen(observation, heard).catch(() => undefined);
       }
@@ -53,7 +53,7 @@ export function installProgress({ connect }: InstallProgressOptions): InstallPro
       if (heard.lastWords.length > 0) return heard.lastWords;
       const client = await connect(observation).catch(() => undefined);
       if (client === undefined) return [];
-      const log = new WorkLog();
+      const log = new ActivityLog();
       try {
         await log.listen(client.dmesg({}, { signal }));
         return log.lastWords;

@@ -1,6 +1,6 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { isEverConnected, type StaticPod, type TalosService, type Vitals } from '../../talos/index.ts';
+import { canReportConnectivity, type StaticPod, type TalosNodeHealth, type TalosService } from '../../talos/index.ts';
 
 /**
  * Returns the unmet Talos conditions, in Talos' own words, except:
@@ -8,12 +8,12 @@ import { isEverConnected, type StaticPod, type TalosService, type Vitals } from 
  * - connectivity, if the network has no gateway and Talos is too old for a custom probe;
  * - static pods that need the CNI, until Flux has installed it.
  */
-export function unmetOf({ unmetConditions }: TalosObservation, spec: RackSpec): readonly string[] {
+export function unmetTalosConditions({ unmetConditions }: TalosObservation, spec: RackSpec): readonly string[] {
   return unmetConditions.flatMap((condition) => {
     const [name = condition] = condition.split(':');
     if (name === 'nodeReady') return [];
-    if (!isEverConnected(spec) && /^network: waiting on: connectivity$/.test(condition)) return [];
-    if (name !== 'staticPods' || hasPodNetwork(spec)) return [condition];
+    if (!canReportConnectivity(spec) && /^network: waiting on: connectivity$/.test(condition)) return [];
+    if (name !== 'staticPods' || hasCni(spec)) return [condition];
     const own = condition
       .slice('staticPods: '.length)
       .split(', ')
@@ -23,8 +23,8 @@ export function unmetOf({ unmetConditions }: TalosObservation, spec: RackSpec): 
 }
 
 /** Describes the problems of a machine's services, static pods and diagnostics. Empty if it is healthy. */
-export function problemsOf(
-  { services, kubeletPull, staticPods, diagnostics }: Vitals,
+export function machineProblems(
+  { services, kubeletPull, staticPods, diagnostics }: TalosNodeHealth,
   { role }: Pick<MachineSpec, 'role'>,
   spec: RackSpec,
 ): readonly string[] {
@@ -36,14 +36,14 @@ export function problemsOf(
     ...(kubeletPull === undefined ? [] : [`kubelet ${kubeletPull}`]),
     ...(isComplete ? [] : [`${apiServer} has not started yet`]),
     ...staticPods
-      .filter(({ name }) => hasPodNetwork(spec) || isOfControlPlane(name))
+      .filter(({ name }) => hasCni(spec) || isOfControlPlane(name))
       .flatMap(({ name, problem }: StaticPod) => (problem === undefined ? [] : [`${name} ${problem}`])),
     ...diagnostics,
   ];
 }
 
 /** False if Flux installs the CNI later. Until then, only host-network pods can run. */
-const hasPodNetwork = ({ cluster }: RackSpec): boolean => cluster.cni !== 'none';
+const hasCni = ({ cluster }: RackSpec): boolean => cluster.cni !== 'none';
 
 const apiServer = 'kube-system/kube-apiserver';
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
-import { keepSecrets } from './keep-secrets.ts';
+import { generateSecrets } from './keep-secrets.ts';
 import { writeAccessFile } from './write-access-file.ts';
 
 const never = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 
-describe('keepSecrets', () => {
+describe('generateSecrets', () => {
   const step = (exists: boolean) =>
-    keepSecrets({ path: '/state/secrets.age', exists: async () => exists, mint: async () => undefined });
+    generateSecrets({ path: '/state/secrets.age', exists: async () => exists, mint: async () => undefined });
 
   it('generates secrets when there are none, also after a crash', async () => {
     expect(await step(false).check(never, signal)).toMatchObject({ kind: 'todo' });

@@ -2,7 +2,7 @@ import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { secretsLost } from '../../rack/memory/sealed/secrets-faults.ts';
 
-export interface KeepSecrets {
+export interface GenerateSecretsDeps {
   /** Whether the encrypted secrets file exists and can be decrypted. */
   readonly exists: (signal: AbortSignal) => Promise<boolean>;
   readonly mint: (signal: AbortSignal) => Promise<void>;
@@ -10,7 +10,7 @@ export interface KeepSecrets {
 }
 
 /** Generates the cluster secrets once. The file is written atomically, so they are complete or absent. */
-export function keepSecrets({ exists, mint, path }: KeepSecrets): Step {
+export function generateSecrets({ exists, mint, path }: GenerateSecretsDeps): Step {
   return {
     id: 'secrets',
     title: 'Generate cluster secrets (PKI and tokens)',

@@ -3,13 +3,13 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { renderMachineConfig, type TalosClient } from '../../talos/index.ts';
 import { exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
-import { mendSettings } from './mend-settings.ts';
+import { fixKnownIssues } from './mend-settings.ts';
 
 const spec = exampleSpec({ network: { gateway: '10.0.0.1' } });
 const past = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 
-describe('mendSettings', () => {
+describe('fixKnownIssues', () => {
   it('fixes only the machine that an earlier version configured, without a reboot, and is then done', async () => {
     const configs = new Map(
       (['controlplane', 'worker'] as const).map((role) => {
@@ -21,10 +21,10 @@ describe('mendSettings', () => {
     configs.set('node-1', configs.get('node-1')!.replace('subnet: 10.0.0.0/24', deaf));
     const sent: string[] = [];
     const told: string[] = [];
-    const step = mendSettings({
+    const step = fixKnownIssues({
       spec,
       after: [],
-      keepConfig: async (name) => void sent.push(`${name} kept`),
+      recordConfig: async (name) => void sent.push(`${name} kept`),
       tell: (remark) => void told.push(remark),
       talos: (entry: MachineSpec, use) =>
         use({
@@ -50,10 +50,10 @@ describe('mendSettings', () => {
 
   it('waits for a machine whose config is not available yet', async () => {
     const client = { cosiGet: async () => undefined } as unknown as TalosClient;
-    const step = mendSettings({
+    const step = fixKnownIssues({
       spec,
       after: [],
-      keepConfig: async () => undefined,
+      recordConfig: async () => undefined,
       tell: () => undefined,
       talos: (_entry, use) => use(client),
     });

@@ -2,37 +2,37 @@ import { defineFault } from '../../core/fault.ts';
 import { defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
-import type { KeepConfig } from '../../rack/memory/config-keeper.ts';
-import { mendConfig, resourceKinds, type TalosClient } from '../../talos/index.ts';
+import type { RecordConfig } from '../../rack/memory/config-keeper.ts';
+import { fixKnownConfigIssues, resourceKinds, type TalosClient } from '../../talos/index.ts';
 
-const configNotShown = defineFault<{ name: string }>('installer/config-not-shown', {
+const configUnavailable = defineFault<{ name: string }>('installer/config-not-shown', {
   kind: 'environment',
   title: ({ name }) => `The machine config of ${name} is not available yet`,
   state: () => 'Nothing was changed.',
   remedy: ({ name }) => `Wait until ${name} has read its config from disk.`,
 });
 
-export interface MendSettings {
+export interface FixKnownIssuesOptions {
   readonly spec: RackSpec;
   readonly after: readonly string[];
-  readonly keepConfig: KeepConfig;
-  readonly talos: <T>(entry: MachineSpec, use: (client: SettingsClient) => Promise<T>) => Promise<T>;
+  readonly recordConfig: RecordConfig;
+  readonly talos: <T>(entry: MachineSpec, use: (client: ConfigClient) => Promise<T>) => Promise<T>;
   /** Shows the operator a warning. */
   readonly tell: (remark: string) => void;
 }
-type SettingsClient = Pick<TalosClient, 'cosiGet' | 'applyConfiguration'>;
+type ConfigClient = Pick<TalosClient, 'cosiGet' | 'applyConfiguration'>;
 
 /**
  * Fixes known issues that earlier Rackwright versions left in machine configs. It patches the running config of one
  * machine at a time, without a reboot. A change of etcd's listen addresses takes effect at the next boot.
  */
-export function mendSettings({ spec, after, talos, keepConfig, tell }: MendSettings): Step {
-  const look = async (client: SettingsClient, machine: MachineSpec, signal: AbortSignal) => {
+export function fixKnownIssues({ spec, after, talos, recordConfig, tell }: FixKnownIssuesOptions): Step {
+  const inspect = async (client: ConfigClient, machine: MachineSpec, signal: AbortSignal) => {
     const { machineConfigs } = resourceKinds;
     const found = await client.cosiGet({ ...machineConfigs, id: 'v1alpha1' }, { signal });
-    if (found === undefined) throw configNotShown({ name: machine.name });
+    if (found === undefined) throw configUnavailable({ name: machine.name });
     const running = machineConfigs.spec.parse(found.spec);
-    return { running, ...mendConfig(running, { spec, machine }) };
+    return { running, ...fixKnownConfigIssues(running, { spec, machine }) };
   };
   return defineStep<readonly MachineSpec[]>({
     id: 'settings',
@@ -40,13 +40,13 @@ export function mendSettings({ spec, after, talos, keepConfig, tell }: MendSetti
     after,
     timeout: minutes(10),
     async check(_past, signal) {
-      const looked = await Promise.all(
+      const inspected = await Promise.all(
         spec.machines.map(async (entry) => ({
           entry,
-          mended: (await talos(entry, (client) => look(client, entry, signal))).mended,
+          mended: (await talos(entry, (client) => inspect(client, entry, signal))).mended,
         })),
       );
-      const wrong = looked.filter(({ mended }) => mended.length > 0);
+      const wrong = inspected.filter(({ mended }) => mended.length > 0);
       if (wrong.length === 0) return done;
       const reason = wrong.map(({ entry, mended }) => `${entry.name}: ${mended.join(', ')}`).join('; ');
       return todo(reason, { found: wrong.map(({ entry }) => entry) });
@@ -54,9 +54,9 @@ export function mendSettings({ spec, after, talos, keepConfig, tell }: MendSetti
     async apply(machines, signal) {
       for (const entry of machines) {
         await talos(entry, async (client) => {
-          const { running, config, mended, untilReboot } = await look(client, entry, signal);
+          const { running, config, mended, untilReboot } = await inspect(client, entry, signal);
           if (mended.length === 0) return;
-          await keepConfig(entry.name, { config, running, isPart: true });
+          await recordConfig(entry.name, { config, running, isPart: true });
           await client.applyConfiguration({ config, mode: 'NO_REBOOT' }, { signal });
           for (const remark of untilReboot) tell(`${entry.name}: ${remark}; reboot it when convenient.`);
         });

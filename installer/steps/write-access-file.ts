@@ -1,7 +1,7 @@
 import { done, type Step, todo } from '../../core/plan/step.ts';
 import type { Files } from '../../core/ports.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { fileInTheWay } from '../../rack/access/access-files.ts';
+import { foreignFile } from '../../rack/access/access-files.ts';
 
 export interface WriteAccessFile {
   readonly what: 'kubeconfig' | 'talosconfig';
@@ -25,7 +25,7 @@ export function writeAccessFile({ what, path, after, files, isCurrent, make, onW
       const text = await files.readText(path);
       if (text === undefined) return todo('does not exist');
       if (!(await isCurrent(text))) {
-        if (!past.confirmed && !past.uncertain) throw fileInTheWay({ path });
+        if (!past.confirmed && !past.uncertain) throw foreignFile({ path });
         return todo('does not match this cluster');
       }
       return (await files.mode(path)) === 0o600 ? done : todo('readable by other users');

@@ -1,18 +1,18 @@
-import type { DiskName, HeldDisk } from '../../core/node-agent/protocol.ts';
+import type { DiskContents, DiskName } from '../../core/node-agent/protocol.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import { takenApart } from '../reading/block-device.ts';
+import { deviceStack } from '../reading/block-device.ts';
 import { zpoolsOf } from '../reading/parse-signatures.ts';
 import type { NodeReading } from '../reading/read-node.ts';
-import { type ReadDisk, volumesOn } from './judge-emptying.ts';
+import { type ProbedDisk, physicalVolumesOn } from './judge-emptying.ts';
 
 /** Describes a disk for the operator before a wipe: devices in use, then volume groups, then signatures. */
-export function describeDisk(name: DiskName, reading: NodeReading, read: ReadDisk): HeldDisk {
+export function describeDisk(name: DiskName, reading: NodeReading, read: ProbedDisk): DiskContents {
   const { disk, signatures, busy, lastUse } = read;
-  const groups = volumesOn(disk, reading.physical).filter(({ group }) => group !== '');
+  const groups = physicalVolumesOn(disk, reading.physical).filter(({ group }) => group !== '');
   return {
     ...{ name, path: disk.path, sizeBytes: disk.sizeBytes },
     holds: [
-      ...takenApart(disk)
+      ...deviceStack(disk)
         .filter((device) => busy.includes(device.name))
         .map((device) => `${device.mapped ?? device.name} in use`),
       ...groups.map(({ group, groupId }) => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { BlockDevice } from '../reading/block-device.ts';
 import type { NodeReading } from '../reading/read-node.ts';
-import { judgeEmptying, type ReadDisk } from './judge-emptying.ts';
+import { type ProbedDisk, planDiskWipe } from './judge-emptying.ts';
 
 const device = (name: string, type: string, users: readonly BlockDevice[] = [], mapped?: string): BlockDevice => ({
   ...{ name, type, users, path: `/dev/${name}`, number: name, sizeBytes: 1 },
   ...(mapped === undefined ? {} : { mapped }),
 });
-const read = (disk: BlockDevice, busy: readonly string[] = []): ReadDisk => ({ disk, busy, signatures: [] });
+const read = (disk: BlockDevice, busy: readonly string[] = []): ProbedDisk => ({ disk, busy, signatures: [] });
 const member = (path: string, group = 'old') => ({ path, group, groupId: `id-${group}`, isMissing: false });
 const reading = (disks: readonly BlockDevice[], more: Partial<NodeReading> = {}): NodeReading => ({
   ...{ disks, physical: [], logical: [], replicas: [], mounts: new Map(), swaps: [] },
@@ -17,9 +17,9 @@ const reading = (disks: readonly BlockDevice[], more: Partial<NodeReading> = {})
 const array = device('md0', 'raid1');
 const [a, b] = [device('sda', 'disk', [device('sda1', 'part', [array])]), device('sdb', 'disk', [array])];
 
-describe('judgeEmptying', () => {
+describe('planDiskWipe', () => {
   it('stops an array over two disks once, before either is wiped', () => {
-    expect(judgeEmptying(reading([a, b]), [read(a), read(b)])).toEqual({
+    expect(planDiskWipe(reading([a, b]), [read(a), read(b)])).toEqual({
       kind: 'possible',
       commands: [
         ['mdadm', '--stop', '/dev/md0'],
@@ -38,7 +38,7 @@ describe('judgeEmptying', () => {
     ...{ resource: 'r0', node: 'n1', flags: [], isDiskless: false, hasDrbd: true, minors: [1] },
     ...{ connections: {}, volumes: [] },
   };
-  it.each<[string, NodeReading, ReadDisk, RegExp]>([
+  it.each<[string, NodeReading, ProbedDisk, RegExp]>([
     ['is a member of an array', reading([a, b]), read(a), /^md0 also uses \/dev\/sdb/],
     [
       'belongs to an inactive volume group on several disks',
@@ -56,11 +56,11 @@ describe('judgeEmptying', () => {
     ],
     ['is one path of a multipath device', reading([path]), read(path), /^sda is used by dm-0 \(mpath\)$/],
   ])('refuses a disk that %s', (_what, of, disk, reason) => {
-    expect(judgeEmptying(of, [disk])).toEqual({ kind: 'refused', obstacles: [expect.stringMatching(reason)] });
+    expect(planDiskWipe(of, [disk])).toEqual({ kind: 'refused', obstacles: [expect.stringMatching(reason)] });
   });
 
   it('ignores volume groups of the same name on other disks', () => {
     const physical = [member('/dev/sda'), { ...member('/dev/sdb'), groupId: 'another' }];
-    expect(judgeEmptying(reading([sole, other], { physical }), [read(sole)]).kind).toBe('possible');
+    expect(planDiskWipe(reading([sole, other], { physical }), [read(sole)]).kind).toBe('possible');
   });
 });

@@ -1,14 +1,14 @@
-import { type BlockDevice, takenApart } from '../reading/block-device.ts';
+import { type BlockDevice, deviceStack } from '../reading/block-device.ts';
 import type { DiskReading, NodeReading } from '../reading/read-node.ts';
 
-export interface ReadDisk extends DiskReading {
+export interface ProbedDisk extends DiskReading {
   readonly disk: BlockDevice;
 }
 
 /** A program with its arguments. */
 export type Command = readonly [string, ...string[]];
 
-export type EmptyingVerdict =
+export type WipeVerdict =
   | { readonly kind: 'possible'; readonly commands: readonly Command[] }
   | { readonly kind: 'refused'; readonly obstacles: readonly string[] };
 
@@ -16,18 +16,18 @@ export type EmptyingVerdict =
  * Returns the commands that wipe these disks, or the reasons against it: a disk is in use, or a device on it spans
  * other disks. No command is forced, so the kernel can still refuse.
  */
-export function judgeEmptying(reading: NodeReading, disks: readonly ReadDisk[]): EmptyingVerdict {
+export function planDiskWipe(reading: NodeReading, disks: readonly ProbedDisk[]): WipeVerdict {
   const obstacles = [
-    ...disks.flatMap(({ disk, busy }) => busy.map((name) => whoUses(reading, disk, name))),
-    ...sharedWithOthers(reading, disks),
+    ...disks.flatMap(({ disk, busy }) => busy.map((name) => describeUse(reading, disk, name))),
+    ...spansOtherDisks(reading, disks),
     ...disks.flatMap(({ disk }) =>
-      takenApart(disk)
+      deviceStack(disk)
         .filter((device) => commandFor(device, disk) === undefined)
         .map((device) => `${disk.name} is used by ${device.name}${ownerOf(reading, device)}`),
     ),
   ];
   if (obstacles.length > 0) return { kind: 'refused', obstacles: [...new Set(obstacles)] };
-  const parts = disks.flatMap(({ disk }) => takenApart(disk).map((device) => ({ device, disk })));
+  const parts = disks.flatMap(({ disk }) => deviceStack(disk).map((device) => ({ device, disk })));
   const isFirst = ({ name }: BlockDevice, at: number) => parts.findIndex(({ device }) => device.name === name) === at;
   const commands = parts
     .filter(({ device }, at) => isFirst(device, at))
@@ -51,8 +51,8 @@ function commandFor({ name, type, path, mapped }: BlockDevice, disk: BlockDevice
   return undefined;
 }
 
-function whoUses({ mounts, swaps }: NodeReading, disk: BlockDevice, name: string): string {
-  const device = takenApart(disk).find((one) => one.name === name);
+function describeUse({ mounts, swaps }: NodeReading, disk: BlockDevice, name: string): string {
+  const device = deviceStack(disk).find((one) => one.name === name);
   const place = mounts.get(device?.number ?? '');
   const isSwap = swaps.includes(device?.path ?? '');
   const what = place === undefined ? (isSwap ? ' as swap' : '') : `, mounted at ${place}`;
@@ -65,22 +65,22 @@ function ownerOf({ replicas }: NodeReading, { name, type }: BlockDevice): string
 }
 
 /** Finds volume groups and arrays that also use unselected disks. Wiping one member would destroy them. */
-function sharedWithOthers({ disks: all, physical }: NodeReading, disks: readonly ReadDisk[]): readonly string[] {
+function spansOtherDisks({ disks: all, physical }: NodeReading, disks: readonly ProbedDisk[]): readonly string[] {
   const named = new Set(disks.map(({ disk }) => disk.name));
   const others = all.filter(({ name }) => !named.has(name));
-  const mine = new Set(disks.flatMap(({ disk }) => takenApart(disk)).map(({ name }) => name));
-  const groups = new Set(disks.flatMap(({ disk }) => volumesOn(disk, physical)).map(({ groupId }) => groupId));
+  const mine = new Set(disks.flatMap(({ disk }) => deviceStack(disk)).map(({ name }) => name));
+  const groups = new Set(disks.flatMap(({ disk }) => physicalVolumesOn(disk, physical)).map(({ groupId }) => groupId));
   return others.flatMap((other) => [
-    ...takenApart(other)
+    ...deviceStack(other)
       .filter(({ name }) => mine.has(name))
       .map(({ name, mapped = name }) => `${mapped} also uses ${other.path}, which is not selected`),
-    ...volumesOn(other, physical)
+    ...physicalVolumesOn(other, physical)
       .filter(({ groupId }) => groupId !== '' && groups.has(groupId))
       .map(({ group }) => `volume group ${group} also uses ${other.path}, which is not selected`),
   ]);
 }
 
-export const volumesOn = (disk: BlockDevice, physical: NodeReading['physical']): NodeReading['physical'] => {
-  const paths = new Set(takenApart(disk).map(({ path }) => path));
+export const physicalVolumesOn = (disk: BlockDevice, physical: NodeReading['physical']): NodeReading['physical'] => {
+  const paths = new Set(deviceStack(disk).map(({ path }) => path));
   return physical.filter(({ path }) => paths.has(path));
 };

@@ -1,5 +1,5 @@
 import { seconds } from '../../core/values/millis.ts';
-import type { NodeWorld } from '../node-world.ts';
+import type { NodeHost } from '../node-world.ts';
 import { zpool } from '../pools/pool-commands.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 
@@ -10,20 +10,20 @@ export interface GroupHealth {
 }
 
 /** Reports the health of a node's volume groups, arrays and ZFS pools. */
-export async function examineGroups(world: NodeWorld, reading: NodeReading): Promise<readonly GroupHealth[]> {
+export async function examineGroups(host: NodeHost, reading: NodeReading): Promise<readonly GroupHealth[]> {
   const [program, ...args] = zpool('list', '-H', '-o', 'name,health');
   // A node without ZFS prints nothing.
-  const { exitCode, output } = await world.run(program, args, seconds(30));
-  const isZfsSilent = exitCode !== 0 && (await world.readText('/sys/module/zfs/initstate')) !== undefined;
-  const mdstat = (await world.readText('/proc/mdstat')) ?? '';
-  const targets = await world.run('dmsetup', ['status', '--noflush', '--target', 'raid'], seconds(30));
+  const { exitCode, output } = await host.run(program, args, seconds(30));
+  const isZfsUnresponsive = exitCode !== 0 && (await host.readText('/sys/module/zfs/initstate')) !== undefined;
+  const mdstat = (await host.readText('/proc/mdstat')) ?? '';
+  const targets = await host.run('dmsetup', ['status', '--noflush', '--target', 'raid'], seconds(30));
   return [
     ...volumeGroups(reading),
-    ...(isZfsSilent ? [{ what: 'zpool', troubles: ['is not responding'] }] : []),
+    ...(isZfsUnresponsive ? [{ what: 'zpool', troubles: ['is not responding'] }] : []),
     // One letter per mirror leg: `A` is in sync, `a` is syncing, `D` has failed.
-    ...[...targets.output.matchAll(/^(\S+): \d+ \d+ raid \S+ \d+ (\S+)/gm)].map(([, name = '', halves = '']) => ({
+    ...[...targets.output.matchAll(/^(\S+): \d+ \d+ raid \S+ \d+ (\S+)/gm)].map(([, name = '', legs = '']) => ({
       what: `mirror ${name}`,
-      troubles: /^A+$/.test(halves) ? [] : [/^[Aa]+$/.test(halves) ? 'is rebuilding' : 'has a failed mirror leg'],
+      troubles: /^A+$/.test(legs) ? [] : [/^[Aa]+$/.test(legs) ? 'is rebuilding' : 'has a failed mirror leg'],
     })),
     ...[...mdstat.matchAll(/^(md\S+) : (\S+).*\n(.*)/gm)].map(([, name = '', state, disks = '']) => ({
       what: `array ${name}`,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { resourceTroubles } from '../../agent/disruption/volumes/resource-troubles.ts';
+import { drbdResourceProblems } from '../../agent/disruption/volumes/resource-troubles.ts';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
 import { nodeAnswer, RecordedNode } from '../../test/recorded/recorded-node.ts';
 import { parseDrbdEvents } from '../reading/parse-drbd-events.ts';
@@ -73,6 +73,8 @@ describe('parseDrbdEvents', () => {
     const [first] = parseDrbdEvents(nodeAnswer('drbdsetup 9.3'), 'n1');
     expect(first).toMatchObject({ minors: [100], connections: { n2: 'Connected', n3: 'Connected' } });
     const online = [{ name: 'n1', connection: 'ONLINE', flags: [] }];
-    expect(resourceTroubles(first === undefined ? [] : [first], online)).toEqual(['the replica on n1 is Inconsistent']);
+    expect(drbdResourceProblems(first === undefined ? [] : [first], online)).toEqual([
+      'the replica on n1 is Inconsistent',
+    ]);
   });
 });

@@ -1,6 +1,6 @@
 import type { Replica } from '../../core/storage/replica.ts';
 import { seconds } from '../../core/values/millis.ts';
-import type { NodeWorld } from '../node-world.ts';
+import type { NodeHost } from '../node-world.ts';
 import type { LogicalVolume } from '../reading/parse-lvm.ts';
 import { readNode } from '../reading/read-node.ts';
 import { examineGroups, type GroupHealth } from './examine-groups.ts';
@@ -18,32 +18,32 @@ export interface NodeHealth {
 }
 
 /** Reports the health of a node's disks, memory and pools. Fault `node/unread`. */
-export async function examineNode(world: NodeWorld): Promise<NodeHealth> {
-  const reading = await readNode(world);
+export async function examineNode(host: NodeHost): Promise<NodeHealth> {
+  const reading = await readNode(host);
   const { disks, logical, replicas } = reading;
   const health: (DiskHealth & { wwid?: string })[] = [];
   for (const { path, wwid } of disks) {
-    const { output } = await world.run('smartctl', ['--json', '--all', path], seconds(30));
+    const { output } = await host.run('smartctl', ['--json', '--all', path], seconds(30));
     health.push({ ...parseSmart(path, output), ...(wwid === undefined ? {} : { wwid }) });
   }
-  const memory = await readMemoryErrors(world);
+  const memory = await readMemoryErrors(host);
   return {
     disks: health,
     ...(memory === undefined ? {} : { memory }),
     thinPools: logical.filter(({ metadataPercent }) => metadataPercent !== undefined),
-    groups: await examineGroups(world, reading),
+    groups: await examineGroups(host, reading),
     replicas,
   };
 }
 
 /** Sums the EDAC error counts of all memory controllers. */
-async function readMemoryErrors(world: NodeWorld): Promise<NodeHealth['memory']> {
+async function readMemoryErrors(host: NodeHost): Promise<NodeHealth['memory']> {
   const total = { corrected: 0, uncorrected: 0 };
   for (let controller = 0; ; controller++) {
     const folder = `/sys/devices/system/edac/mc/mc${controller}`;
     const [corrected, uncorrected] = await Promise.all([
-      world.readText(`${folder}/ce_count`),
-      world.readText(`${folder}/ue_count`),
+      host.readText(`${folder}/ce_count`),
+      host.readText(`${folder}/ue_count`),
     ]);
     if (corrected === undefined) return controller === 0 ? undefined : total;
     total.corrected += Number(corrected);

@@ -14,7 +14,7 @@ export interface DiskHealth {
 
 const count = z.number().default(0);
 
-const answer = z.object({
+const smartReport = z.object({
   serial_number: z.string().optional(),
   model_name: z.string().optional(),
   scsi_model_name: z.string().optional(),
@@ -34,17 +34,17 @@ const answer = z.object({
     .optional(),
   scsi_grown_defect_list: count,
 });
-type Smart = z.infer<typeof answer>;
+type Smart = z.infer<typeof smartReport>;
 
 /** One row per failure indicator. Counters that do not apply to a type of disk read as 0. */
-const signs: readonly (readonly [sign: (said: Smart) => number, says: (value: number) => string])[] = [
+const indicators: readonly (readonly [sign: (report: Smart) => number, says: (value: number) => string])[] = [
   [({ smart_status: status }) => Number(status?.passed === false), () => 'fails its SMART health check'],
   [
-    (said) => said.nvme_smart_health_information_log?.critical_warning ?? 0,
+    (report) => report.nvme_smart_health_information_log?.critical_warning ?? 0,
     (bits) => `reports NVMe critical warning ${bits}`,
   ],
   [
-    (said) => said.nvme_smart_health_information_log?.media_errors ?? 0,
+    (report) => report.nvme_smart_health_information_log?.media_errors ?? 0,
     (errors) => `has ${plural(errors, 'media error')}`,
   ],
   [wornOut, (percent) => `has used ${percent}% of its rated endurance`],
@@ -59,15 +59,17 @@ function wornOut({ nvme_smart_health_information_log: log }: Smart): number {
   return used >= 90 ? used : 0;
 }
 
-function attribute(wanted: number): (said: Smart) => number {
+function attribute(wanted: number): (report: Smart) => number {
   return ({ ata_smart_attributes: all }) => all?.table.find(({ id }) => id === wanted)?.raw.value ?? 0;
 }
 
 /** Parses the output of `smartctl --json --all`. An unresponsive disk is reported as a problem. */
 export function parseSmart(path: string, output: string): DiskHealth {
-  const said = answer.parse(output.trim() === '' ? {} : JSON.parse(output));
-  const { serial_number: serial, temperature, model_name: model = said.scsi_model_name } = said;
-  const troubles = signs.flatMap(([sign, says]) => (sign(said) > 0 ? [says(sign(said))] : []));
+  const report = smartReport.parse(output.trim() === '' ? {} : JSON.parse(output));
+  const { serial_number: serial, temperature, model_name: model = report.scsi_model_name } = report;
+  const troubles = indicators.flatMap(([indicator, describe]) =>
+    indicator(report) > 0 ? [describe(indicator(report))] : [],
+  );
   return {
     path,
     ...(serial === undefined ? {} : { serial }),

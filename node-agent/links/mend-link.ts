@@ -1,39 +1,41 @@
-import type { DrbdEnd, EndsAnswer } from '../../core/node-agent/drbd-ends.ts';
-import { judgeLink } from '../../core/node-agent/judge-link.ts';
-import type { Link } from '../../core/node-agent/protocol.ts';
+import type { DrbdResourceState, DrbdResponse } from '../../core/node-agent/drbd-ends.ts';
+import { validateLinkCommand } from '../../core/node-agent/judge-link.ts';
+import type { LinkCommand } from '../../core/node-agent/protocol.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { keepers } from '../keepers.ts';
-import type { NodeWorld } from '../node-world.ts';
-import { say } from '../reading/read-node.ts';
-import { parseDrbdEnds } from './parse-drbd-ends.ts';
+import { provisioners } from '../keepers.ts';
+import type { NodeHost } from '../node-world.ts';
+import { readOutput } from '../reading/read-node.ts';
+import { parseDrbdState } from './parse-drbd-ends.ts';
 
 /** Reads the current DRBD state of this node. Fault `node/unread`. */
-export const listenToDrbd = async (world: NodeWorld): Promise<EndsAnswer> => ({
-  ends: parseDrbdEnds(await say(world, 'drbdsetup', ['events2', '--now', '--statistics', 'all'])),
+export const readDrbdState = async (host: NodeHost): Promise<DrbdResponse> => ({
+  ends: parseDrbdState(await readOutput(host, 'drbdsetup', ['events2', '--now', '--statistics', 'all'])),
   obstacles: [],
 });
 
 /** Reconnects a DRBD resource to its peers. Never interrupts a volume that is in use. Fault `node/unread`. */
-export async function mendLink(world: NodeWorld, link: Link): Promise<EndsAnswer> {
-  const { ends } = await listenToDrbd(world);
+export async function reconnectDrbd(host: NodeHost, link: LinkCommand): Promise<DrbdResponse> {
+  const { ends } = await readDrbdState(host);
   const end = ends.find(({ resource }) => resource === link.resource);
   if (end === undefined) return { ends, obstacles: [`DRBD has no resource ${link.resource} on this node`] };
-  const obstacles = judgeLink(end, link);
+  const obstacles = validateLinkCommand(end, link);
   if (obstacles.length > 0) return { ends, obstacles };
-  const satellite = await world.findProcess(keepers.linstor.word);
-  if (satellite === undefined) return { ends, obstacles: [keepers.linstor.absent] };
+  const satellite = await host.findProcess(provisioners.linstor.word);
+  if (satellite === undefined) return { ends, obstacles: [provisioners.linstor.absent] };
   // Runs in the satellite's namespaces, which have the resource files and the host name and addresses that those refer
   // to.
   const drbdadm = ['--target', String(satellite), '--mount', '--uts', '--net', '--', 'drbdadm'];
-  for (const words of commandsFor(end, link)) {
-    const { exitCode, errors } = await world.run('nsenter', [...drbdadm, ...words], minutes(2));
-    if (exitCode !== 0)
-      return { ends, obstacles: [`drbdadm ${words.join(' ')}: ${errors.trim() || 'was terminated'}`] };
+  for (const args of commandsFor(end, link)) {
+    const { exitCode, errors } = await host.run('nsenter', [...drbdadm, ...args], minutes(2));
+    if (exitCode !== 0) return { ends, obstacles: [`drbdadm ${args.join(' ')}: ${errors.trim() || 'was terminated'}`] };
   }
-  return listenToDrbd(world);
+  return readDrbdState(host);
 }
 
-const commandsFor = ({ resource, peers }: DrbdEnd, { how, peers: named }: Link): readonly (readonly string[])[] =>
+const commandsFor = (
+  { resource, peers }: DrbdResourceState,
+  { how, peers: named }: LinkCommand,
+): readonly (readonly string[])[] =>
   peers
     .filter(({ name }) => named.includes(name))
     .flatMap(({ name, connection }) => {

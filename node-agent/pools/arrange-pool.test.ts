@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { SimDisk } from '../../simulator/disk/sim-disk.ts';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
-import type { NodeWorld } from '../node-world.ts';
-import { arrangePool } from './arrange-pool.ts';
+import type { NodeHost } from '../node-world.ts';
+import { updatePool } from './arrange-pool.ts';
 import { comparePool } from './compare-pool.ts';
 
 const pool = { kind: 'lvm-thin', group: 'linstor_data', volume: 'data' } as const;
 const named = (...serials: readonly string[]) => serials.map((serial) => ({ serial }));
 
 /** A node with 1 TB disks and the pool on `A`. `commands` records what ran in the LINSTOR satellite's namespace. */
-function node(change: Partial<NodeWorld> = {}) {
+function node(change: Partial<NodeHost> = {}) {
   const disks = ['A', 'B', 'C'].map((serial, at) => {
     const place = { name: `nvme${at}n1`, path: `/dev/nvme${at}n1`, serial };
     return new SimDisk({
@@ -20,7 +20,7 @@ function node(change: Partial<NodeWorld> = {}) {
   disks[0]?.joinGroup('linstor_data');
   const commands: string[] = [];
   const programs = nodePrograms(disks);
-  const world: NodeWorld = {
+  const world: NodeHost = {
     ...programs,
     async run(program, args, within) {
       if (program === 'nsenter') commands.push(args.slice(4).join(' '));
@@ -31,7 +31,7 @@ function node(change: Partial<NodeWorld> = {}) {
   return { world, disks, commands };
 }
 
-describe('arrangePool', () => {
+describe('updatePool', () => {
   it('moves data to the replacement disk before removing the old one', async () => {
     const { world, commands } = node();
     expect(await comparePool(world, pool, named('B'))).toMatchObject({
@@ -39,7 +39,7 @@ describe('arrangePool', () => {
       given: [{ serial: 'A' }],
     });
     expect(commands).toEqual([]);
-    expect(await arrangePool(world, pool, named('B'))).toEqual({ taken: [], given: [], obstacles: [] });
+    expect(await updatePool(world, pool, named('B'))).toEqual({ taken: [], given: [], obstacles: [] });
     expect(commands).toEqual([
       'vgextend linstor_data /dev/nvme1n1',
       'pvmove /dev/nvme0n1',
@@ -57,13 +57,13 @@ describe('arrangePool', () => {
     const { world, disks, commands } = node();
     const last = disks.at(-1);
     if (last !== undefined) last.signatures = [{ partition: 0, name: 'ext4' }];
-    expect((await arrangePool(world, pool, named(...serials))).obstacles.join()).toMatch(reason);
+    expect((await updatePool(world, pool, named(...serials))).obstacles.join()).toMatch(reason);
     expect(commands).toEqual([]);
   });
 
   it('changes nothing if it cannot share LVM locks with LINSTOR', async () => {
     const { world, commands } = node({ findProcess: async () => undefined });
-    expect((await arrangePool(world, pool, named('A', 'B'))).obstacles).toEqual([
+    expect((await updatePool(world, pool, named('A', 'B'))).obstacles).toEqual([
       'no LINSTOR satellite is running on this node',
     ]);
     expect(commands).toEqual([]);
@@ -71,15 +71,15 @@ describe('arrangePool', () => {
 
   it('stops at the first failed command, reports the remaining work and resumes it', async () => {
     const { world, commands } = node();
-    const run: NodeWorld['run'] = async (program, args, within) =>
+    const run: NodeHost['run'] = async (program, args, within) =>
       args.includes('pvmove') ? { exitCode: 5, output: '', errors: 'Read error' } : world.run(program, args, within);
-    const { given, obstacles } = await arrangePool({ ...world, run }, pool, named('B'));
+    const { given, obstacles } = await updatePool({ ...world, run }, pool, named('B'));
     expect([given, obstacles]).toMatchObject([
       [{ serial: 'A' }],
       [expect.stringContaining('pvmove /dev/nvme0n1: Read error')],
     ]);
     expect(commands).toEqual(['vgextend linstor_data /dev/nvme1n1']);
-    expect((await arrangePool(world, pool, named('B'))).obstacles).toEqual([]);
+    expect((await updatePool(world, pool, named('B'))).obstacles).toEqual([]);
     expect(commands[1]).toBe('pvmove /dev/nvme0n1');
   });
 });

@@ -1,38 +1,38 @@
-import type { DiskName, NodePool, PoolAnswer } from '../../core/node-agent/protocol.ts';
+import type { DiskName, NodePool, PoolResponse } from '../../core/node-agent/protocol.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import { keepers } from '../keepers.ts';
-import type { NodeWorld } from '../node-world.ts';
-import { arrangeZpool } from '../zpools/arrange-zpool.ts';
+import { provisioners } from '../keepers.ts';
+import type { NodeHost } from '../node-world.ts';
+import { updateZpool } from '../zpools/arrange-zpool.ts';
 import { comparePool } from './compare-pool.ts';
 import { fillsItsGroup } from './judge-arrangement.ts';
-import { beside } from './pool-commands.ts';
+import { inMountNamespaceOf } from './pool-commands.ts';
 
 /** Generous enough to move the data of a large disk that is under load. */
-const moving: Millis = minutes(3 * 24 * 60);
+const moveTimeout: Millis = minutes(3 * 24 * 60);
 
 /**
  * Changes a pool online: adds disks, repairs its mirror, moves data off the disks that are no longer selected and
  * removes them. Resumes an interrupted change. Fault `node/unread`.
  */
-export async function arrangePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
-  if (pool.kind === 'zfs') return arrangeZpool(world, pool, names);
-  const before = await comparePool(world, pool, names);
+export async function updatePool(host: NodeHost, pool: NodePool, names: readonly DiskName[]): Promise<PoolResponse> {
+  if (pool.kind === 'zfs') return updateZpool(host, pool, names);
+  const before = await comparePool(host, pool, names);
   if (before.obstacles.length > 0) return before;
   // LVM locks with files that are private to the provisioner's container, so the commands run in its mount namespace.
-  const { word, absent } = pool.isLocal ? keepers.openebs : keepers.linstor;
-  const keeper = await world.findProcess(word);
-  if (keeper === undefined) return { ...before, obstacles: [absent] };
+  const { word, absent } = pool.isLocal ? provisioners.openebs : provisioners.linstor;
+  const provisionerPid = await host.findProcess(word);
+  if (provisionerPid === undefined) return { ...before, obstacles: [absent] };
   for (const command of commandsFor(pool, before)) {
-    const [program, ...args] = beside(keeper, command);
-    const { exitCode, errors } = await world.run(program, args, moving);
+    const [program, ...args] = inMountNamespaceOf(provisionerPid, command);
+    const { exitCode, errors } = await host.run(program, args, moveTimeout);
     if (exitCode === 0 || isNothingToDo(errors)) continue;
-    const after = await comparePool(world, pool, names);
+    const after = await comparePool(host, pool, names);
     return { ...after, obstacles: [`${command.join(' ')}: ${errors.trim() || 'was terminated'}`, ...after.obstacles] };
   }
-  return comparePool(world, pool, names);
+  return comparePool(host, pool, names);
 }
 
-function commandsFor(pool: NodePool, { taken, given, degraded }: PoolAnswer): readonly (readonly string[])[] {
+function commandsFor(pool: NodePool, { taken, given, degraded }: PoolResponse): readonly (readonly string[])[] {
   const { group, volume } = pool;
   return [
     ...(taken.length === 0 ? [] : [['vgextend', group, ...taken.map(({ path }) => path)]]),

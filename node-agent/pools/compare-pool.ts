@@ -1,25 +1,25 @@
-import type { DiskName, NodePool, PoolAnswer } from '../../core/node-agent/protocol.ts';
+import type { DiskName, NodePool, PoolResponse } from '../../core/node-agent/protocol.ts';
 import { findDisks } from '../emptying/find-disks.ts';
-import type { NodeWorld } from '../node-world.ts';
+import type { NodeHost } from '../node-world.ts';
 import { readNode } from '../reading/read-node.ts';
 import { compareZpool } from '../zpools/arrange-zpool.ts';
-import { judgeArrangement, poolDiskOf } from './judge-arrangement.ts';
+import { compareVolumeGroup, poolDiskOf } from './judge-arrangement.ts';
 import { readLayout } from './read-layout.ts';
-import { whyNotEmpty } from './why-not-empty.ts';
+import { checkDisksEmpty } from './why-not-empty.ts';
 
 /** Compares the disks of a pool with the desired ones. Read-only. Fault `node/unread`. */
-export async function comparePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<PoolAnswer> {
-  if (pool.kind === 'zfs') return (await compareZpool(world, pool, names)).answer;
-  const reading = await readNode(world);
+export async function comparePool(host: NodeHost, pool: NodePool, names: readonly DiskName[]): Promise<PoolResponse> {
+  if (pool.kind === 'zfs') return (await compareZpool(host, pool, names)).answer;
+  const reading = await readNode(host);
   const { found, problems } = findDisks(names, reading.disks);
   const wanted = found.map(({ disk }) => disk);
-  const { misfits = [], degraded = [] } = (await readLayout(world, reading, pool)) ?? {};
-  const { taken, given, obstacles, hasLostDisk, hasIdleDisk } = judgeArrangement(reading, pool, wanted);
+  const { mismatches = [], degraded = [] } = (await readLayout(host, reading, pool)) ?? {};
+  const { taken, given, obstacles, hasLostDisk, hasIdleDisk } = compareVolumeGroup(reading, pool, wanted);
   return {
     taken: taken.map(poolDiskOf),
     given: given.map(poolDiskOf),
     ...(hasLostDisk && { degraded }),
     ...(hasIdleDisk && { hasIdleDisk }),
-    obstacles: [...problems, ...misfits, ...obstacles, ...(await whyNotEmpty(world, taken))],
+    obstacles: [...problems, ...mismatches, ...obstacles, ...(await checkDisksEmpty(host, taken))],
   };
 }

@@ -1,9 +1,9 @@
 import type { NodePool, PoolDisk } from '../../core/node-agent/protocol.ts';
-import { type BlockDevice, takenApart } from '../reading/block-device.ts';
+import { type BlockDevice, deviceStack } from '../reading/block-device.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 
 /** The disks that a volume group must add (`taken`) and remove (`given`) to use exactly the desired ones. */
-export interface Arrangement {
+export interface VolumeGroupChange {
   readonly taken: readonly BlockDevice[];
   readonly given: readonly BlockDevice[];
   readonly hasLostDisk: boolean;
@@ -13,20 +13,20 @@ export interface Arrangement {
 }
 
 /** Compares a volume group with the `wanted` disks. Does not check whether they are empty. */
-export function judgeArrangement(
+export function compareVolumeGroup(
   { disks, physical }: Pick<NodeReading, 'disks' | 'physical'>,
   pool: NodePool,
   wanted: readonly BlockDevice[],
-): Arrangement {
+): VolumeGroupChange {
   const { group, mirror } = pool;
   const members = physical.filter((one) => one.group === group);
   const isMember = (disk: BlockDevice) =>
-    takenApart(disk).some(({ path }) => members.some((member) => member.path === path));
+    deviceStack(disk).some(({ path }) => members.some((member) => member.path === path));
   const isWanted = (disk: BlockDevice) => wanted.some(({ name }) => name === disk.name);
   const taken = wanted.filter((disk) => !isMember(disk));
   const given = disks.filter((disk) => isMember(disk) && !isWanted(disk));
   const sizeOf = (some: readonly BlockDevice[]) => some.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-  const isWhole = (disk: BlockDevice) => members.some(({ path }) => path === disk.path);
+  const usesEntireDisk = (disk: BlockDevice) => members.some(({ path }) => path === disk.path);
   const hasLostDisk = members.some(({ isMissing }) => isMissing);
   return {
     ...{ taken, given, hasLostDisk },
@@ -38,7 +38,7 @@ export function judgeArrangement(
       ...(hasLostDisk && mirror && given.length > 0
         ? [`cannot remove a disk from ${group} until its mirror is repaired`]
         : []),
-      ...given.filter((disk) => !isWhole(disk)).map(({ path }) => `${group} uses only part of ${path}`),
+      ...given.filter((disk) => !usesEntireDisk(disk)).map(({ path }) => `${group} uses only part of ${path}`),
       // A thin pool fills its group and cannot shrink. If no disk is added, a move may be half done, so LVM decides.
       ...(taken.length > 0 && sizeOf(taken) < sizeOf(given)
         ? [

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
 import { emptyDisk } from '../../test/fakes/storage-rack.ts';
-import type { NodeWorld } from '../node-world.ts';
-import { makePool, surveyPool } from './make-pool.ts';
+import type { NodeHost } from '../node-world.ts';
+import { createPool, surveyPool } from './make-pool.ts';
 
 const pool = { kind: 'lvm-thin', group: 'local_data', volume: 'thin' } as const;
 
@@ -12,7 +12,7 @@ it.each([
 ])('refuses a pool of disks a and %s: %s', async (serial, why) => {
   const disks = [emptyDisk('a'), emptyDisk('b')];
   disks[1]?.joinZpool('tank', false);
-  expect(await makePool(nodePrograms(disks), pool, [{ serial: 'a' }, { serial }])).toEqual({
+  expect(await createPool(nodePrograms(disks), pool, [{ serial: 'a' }, { serial }])).toEqual({
     state: 'absent',
     obstacles: [why],
   });
@@ -21,9 +21,9 @@ it.each([
 
 it('does not mistake a partly created pool for a finished one', async () => {
   const world = nodePrograms([emptyDisk('a')]);
-  const run: NodeWorld['run'] = async (program, ...rest) =>
+  const run: NodeHost['run'] = async (program, ...rest) =>
     program === 'lvcreate' ? { exitCode: 3, output: '', errors: 'no thin-pool target' } : world.run(program, ...rest);
-  expect((await makePool({ ...world, run }, pool, [{ serial: 'a' }])).obstacles).toEqual([
+  expect((await createPool({ ...world, run }, pool, [{ serial: 'a' }])).obstacles).toEqual([
     'lvcreate: no thin-pool target',
   ]);
   expect((await surveyPool(world, pool, [{ serial: 'a' }])).state).toBe('absent');

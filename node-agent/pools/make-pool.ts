@@ -1,45 +1,45 @@
-import type { DiskName, NodePool, SurveyAnswer } from '../../core/node-agent/protocol.ts';
+import type { DiskName, NodePool, SurveyResponse } from '../../core/node-agent/protocol.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { findDisks } from '../emptying/find-disks.ts';
-import type { NodeWorld } from '../node-world.ts';
+import type { NodeHost } from '../node-world.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import { readNode } from '../reading/read-node.ts';
-import { judgeArrangement } from './judge-arrangement.ts';
+import { compareVolumeGroup } from './judge-arrangement.ts';
 import { poolCommands } from './pool-commands.ts';
 import { readLayout } from './read-layout.ts';
-import { whyNotEmpty } from './why-not-empty.ts';
+import { checkDisksEmpty } from './why-not-empty.ts';
 
 /** Reports whether the requested pool exists, or what prevents creating it. Read-only. Fault `node/unread`. */
-export async function surveyPool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<SurveyAnswer> {
-  const { state, obstacles } = await survey(world, pool, names);
+export async function surveyPool(host: NodeHost, pool: NodePool, names: readonly DiskName[]): Promise<SurveyResponse> {
+  const { state, obstacles } = await survey(host, pool, names);
   return { state, obstacles };
 }
 
 async function survey(
-  world: NodeWorld,
+  host: NodeHost,
   pool: NodePool,
   names: readonly DiskName[],
-): Promise<SurveyAnswer & { readonly disks: readonly BlockDevice[] }> {
-  const reading = await readNode(world);
+): Promise<SurveyResponse & { readonly disks: readonly BlockDevice[] }> {
+  const reading = await readNode(host);
   const { found, problems } = findDisks(names, reading.disks);
   const disks = found.map(({ disk }) => disk);
-  const layout = await readLayout(world, reading, pool);
+  const layout = await readLayout(host, reading, pool);
   if (layout === undefined)
-    return { disks, state: 'absent', obstacles: [...problems, ...(await whyNotEmpty(world, disks))] };
-  const { taken, given } = judgeArrangement(reading, pool, disks);
+    return { disks, state: 'absent', obstacles: [...problems, ...(await checkDisksEmpty(host, disks))] };
+  const { taken, given } = compareVolumeGroup(reading, pool, disks);
   const isFresh = layout.isUnused && taken.length + given.length + layout.degraded.length === 0;
-  return { disks, state: isFresh ? 'fresh' : 'used', obstacles: [...problems, ...layout.misfits] };
+  return { disks, state: isFresh ? 'fresh' : 'used', obstacles: [...problems, ...layout.mismatches] };
 }
 
 /**
  * Creates a missing pool from all of these disks, or from none. Stops at the first failed command. Fault `node/unread`.
  */
-export async function makePool(world: NodeWorld, pool: NodePool, names: readonly DiskName[]): Promise<SurveyAnswer> {
-  const { state, obstacles, disks } = await survey(world, pool, names);
+export async function createPool(host: NodeHost, pool: NodePool, names: readonly DiskName[]): Promise<SurveyResponse> {
+  const { state, obstacles, disks } = await survey(host, pool, names);
   if (state !== 'absent' || obstacles.length > 0) return { state, obstacles };
   for (const [program, ...args] of poolCommands(pool, disks)) {
-    const { exitCode, errors } = await world.run(program, args, minutes(5));
+    const { exitCode, errors } = await host.run(program, args, minutes(5));
     if (exitCode !== 0) return { state, obstacles: [`${program}: ${errors.trim() || 'was terminated'}`] };
   }
-  return surveyPool(world, pool, names);
+  return surveyPool(host, pool, names);
 }

@@ -5,7 +5,7 @@ import type { BlockDevice } from '../reading/block-device.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
 
 /** Wraps a command to run in the mount namespace of another process. */
-export const beside = (process: number, command: readonly string[]): Command => [
+export const inMountNamespaceOf = (process: number, command: readonly string[]): Command => [
   'nsenter',
   '--target',
   String(process),
@@ -15,7 +15,7 @@ export const beside = (process: number, command: readonly string[]): Command => 
 ];
 
 /** Runs the `zpool` of the Talos extension, because the ZFS tools must match the kernel module. */
-export const zpool = (...args: string[]): Command => beside(1, ['/usr/local/sbin/zpool', ...args]);
+export const zpool = (...args: string[]): Command => inMountNamespaceOf(1, ['/usr/local/sbin/zpool', ...args]);
 
 const lvm = (program: string, ...args: string[]): Command => [program, '--config', lvmConfig, ...args];
 

@@ -18,7 +18,7 @@ export interface BlockDevice {
 }
 
 /** Lists the device and everything built on it, topmost first, which is the order of teardown. */
-export const takenApart = (device: BlockDevice): readonly BlockDevice[] => {
-  const all = [...device.users.flatMap(takenApart), device];
+export const deviceStack = (device: BlockDevice): readonly BlockDevice[] => {
+  const all = [...device.users.flatMap(deviceStack), device];
   return all.filter(({ name }, at) => all.findIndex((other) => other.name === name) === at);
 };

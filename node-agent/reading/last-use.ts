@@ -2,7 +2,7 @@ import { type Millis, millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 
 /** A program that reports when a device was last written, and how to parse its output. */
-interface Witness {
+interface LastUseProbe {
   readonly program: string;
   readonly arguments: readonly string[];
   /** The verb shown in the plan. */
@@ -15,7 +15,7 @@ const latest = (output: string, line: RegExp): Millis | undefined => {
   return times.length === 0 ? undefined : millis(Math.max(...times));
 };
 
-const ext: Witness = {
+const ext: LastUseProbe = {
   ...{ program: 'dumpe2fs', arguments: ['-h'], says: 'written' },
   // The line has no time zone; the agent runs in UTC.
   find: (output) => {
@@ -25,7 +25,7 @@ const ext: Witness = {
 };
 
 /** Probes by signature type. Other formats do not record a time. */
-export const witnesses: Readonly<Record<string, Witness>> = {
+export const lastUseProbes: Readonly<Record<string, LastUseProbe>> = {
   ...{ ext2: ext, ext3: ext, ext4: ext },
   linux_raid_member: {
     ...{ program: 'mdadm', arguments: ['--examine', '--export'], says: 'written' },

@@ -30,16 +30,16 @@ export const parseLsblk = (output: string): readonly BlockDevice[] =>
     .parse(JSON.parse(output))
     .blockdevices.map(deviceOf);
 
-function deviceOf(said: z.infer<typeof entry>): BlockDevice {
+function deviceOf(row: z.infer<typeof entry>): BlockDevice {
   const texts = {
-    ...{ model: said.model, serial: said.serial, wwid: wwidOf(said.wwn) },
-    mapped: said.kname.startsWith('dm-') ? said.name : undefined,
+    ...{ model: row.model, serial: row.serial, wwid: wwidOf(row.wwn) },
+    mapped: row.kname.startsWith('dm-') ? row.name : undefined,
   };
   const known = Object.entries(texts).flatMap(([key, value]) => (value?.trim() ? [[key, value.trim()] as const] : []));
   return {
-    ...{ name: said.kname, path: said.path, number: said['maj:min'], type: said.type, sizeBytes: said.size },
+    ...{ name: row.kname, path: row.path, number: row['maj:min'], type: row.type, sizeBytes: row.size },
     ...Object.fromEntries(known),
-    users: (said.children ?? []).map(deviceOf),
+    users: (row.children ?? []).map(deviceOf),
   };
 }
 

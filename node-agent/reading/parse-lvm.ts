@@ -70,6 +70,6 @@ export const parseLvs = (output: string): readonly LogicalVolume[] =>
   }));
 
 function rowsOf<Row>(output: string, of: 'pv' | 'lv', row: z.ZodType<Row>): readonly Row[] {
-  const said = z.object({ report: z.array(z.record(z.string(), z.unknown())) }).parse(JSON.parse(output));
-  return said.report.flatMap((part) => z.array(row).parse(part[of] ?? []));
+  const parsed = z.object({ report: z.array(z.record(z.string(), z.unknown())) }).parse(JSON.parse(output));
+  return parsed.report.flatMap((part) => z.array(row).parse(part[of] ?? []));
 }

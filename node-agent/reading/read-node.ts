@@ -1,10 +1,10 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Replica } from '../../core/storage/replica.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import type { NodeWorld } from '../node-world.ts';
-import { type BlockDevice, takenApart } from './block-device.ts';
+import type { NodeHost } from '../node-world.ts';
+import { type BlockDevice, deviceStack } from './block-device.ts';
 import { identifyDisk } from './identify-disk.ts';
-import { witnesses } from './last-use.ts';
+import { lastUseProbes } from './last-use.ts';
 import { drbdEventsArguments, parseDrbdEvents } from './parse-drbd-events.ts';
 import { lsblkArguments, parseLsblk } from './parse-lsblk.ts';
 import {
@@ -40,9 +40,9 @@ export interface DiskReading {
 }
 
 /** Reads from a failed disk can block for minutes. */
-const patience: Millis = minutes(2);
+const readTimeout: Millis = minutes(2);
 
-const unread = defineFault<{ program: string; why: string }>('node/unread', {
+const readFailed = defineFault<{ program: string; why: string }>('node/unread', {
   kind: 'environment',
   title: ({ program, why }) => `${program} could not read the disks: ${why}`,
   state: () => 'Nothing was changed on any disk.',
@@ -52,19 +52,19 @@ const unread = defineFault<{ program: string; why: string }>('node/unread', {
 /**
  * Reads the storage state of the node. Throws `node/unread` on a partial result, which could make a disk look empty.
  */
-export async function readNode(world: NodeWorld): Promise<NodeReading> {
+export async function readNode(host: NodeHost): Promise<NodeReading> {
   const [disks, physical, logical, events, mounts, swaps] = await Promise.all([
-    say(world, 'lsblk', lsblkArguments),
-    say(world, 'pvs', pvsArguments),
-    say(world, 'lvs', lvsArguments),
+    readOutput(host, 'lsblk', lsblkArguments),
+    readOutput(host, 'pvs', pvsArguments),
+    readOutput(host, 'lvs', lvsArguments),
     // A failure is ignored: a kernel without DRBD has no replicas.
-    world.run('drbdsetup', drbdEventsArguments, patience),
-    world.readText('/proc/1/mountinfo'),
-    world.readText('/proc/swaps'),
+    host.run('drbdsetup', drbdEventsArguments, readTimeout),
+    host.readText('/proc/1/mountinfo'),
+    host.readText('/proc/swaps'),
   ]);
   const found = parseLsblk(disks).filter(({ type, sizeBytes }) => type === 'disk' && sizeBytes > 0);
   return {
-    disks: await Promise.all(found.map((disk) => identifyDisk(world, disk))),
+    disks: await Promise.all(found.map((disk) => identifyDisk(host, disk))),
     physical: parsePvs(physical),
     logical: parseLvs(logical),
     replicas: parseDrbdEvents(events.output, 'this'),
@@ -74,35 +74,35 @@ export async function readNode(world: NodeWorld): Promise<NodeReading> {
 }
 
 /** Probes one disk for signatures, holders and last use. Fault `node/unread`. */
-export async function readDisk(world: NodeWorld, disk: BlockDevice): Promise<DiskReading> {
+export async function readDisk(host: NodeHost, disk: BlockDevice): Promise<DiskReading> {
   // Skip DRBD devices: opening one that has lost quorum blocks until quorum returns.
-  const all = takenApart(disk).filter(({ name }) => !name.startsWith('drbd'));
-  const ends = all.filter(({ users }) => users.length === 0);
+  const all = deviceStack(disk).filter(({ name }) => !name.startsWith('drbd'));
+  const topDevices = all.filter(({ users }) => users.length === 0);
   const signatures: Signature[] = [];
   const uses: { at: Millis; says: string }[] = [];
   for (const { name, path, mapped = name } of all) {
-    const found = parseSignatures(await say(world, 'wipefs', ['--json', '--no-act', path]), mapped);
+    const found = parseSignatures(await readOutput(host, 'wipefs', ['--json', '--no-act', path]), mapped);
     signatures.push(...found);
     for (const type of new Set(found.map((one) => one.type))) {
-      const witness = witnesses[type];
-      if (witness === undefined) continue;
-      const { output } = await world.run(witness.program, [...witness.arguments, path], patience);
-      const at = witness.find(output);
-      if (at !== undefined) uses.push({ at, says: witness.says });
+      const probe = lastUseProbes[type];
+      if (probe === undefined) continue;
+      const { output } = await host.run(probe.program, [...probe.arguments, path], readTimeout);
+      const at = probe.find(output);
+      if (at !== undefined) uses.push({ at, says: probe.says });
     }
   }
-  const claimed = await Promise.all(ends.map(({ path }) => world.isInUse(path)));
+  const claimed = await Promise.all(topDevices.map(({ path }) => host.isInUse(path)));
   const [lastUse] = uses.toSorted((one, other) => other.at - one.at);
   return {
     signatures,
     ...(lastUse === undefined ? {} : { lastUse }),
-    busy: ends.filter((_, at) => claimed[at]).map(({ name }) => name),
+    busy: topDevices.filter((_, at) => claimed[at]).map(({ name }) => name),
   };
 }
 
 /** Runs a program and returns its output. Fault `node/unread` if it fails. */
-export async function say(world: NodeWorld, program: string, args: readonly string[]): Promise<string> {
-  const { exitCode, output, errors } = await world.run(program, args, patience);
-  if (exitCode !== 0) throw unread({ program, why: errors.trim().split('\n').at(-1) ?? '' });
+export async function readOutput(host: NodeHost, program: string, args: readonly string[]): Promise<string> {
+  const { exitCode, output, errors } = await host.run(program, args, readTimeout);
+  if (exitCode !== 0) throw readFailed({ program, why: errors.trim().split('\n').at(-1) ?? '' });
   return output;
 }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
 import { emptyDisk } from '../../test/fakes/storage-rack.ts';
-import type { NodeWorld } from '../node-world.ts';
-import { arrangeZpool } from './arrange-zpool.ts';
+import type { NodeHost } from '../node-world.ts';
+import { updateZpool } from './arrange-zpool.ts';
 
 /**
  * A pool whose state never changes. `halves` are the rows under its only mirror, with ids 1, 2, …. Of the disks a to f,
@@ -13,7 +13,7 @@ async function arrange(halves: readonly string[], wanted: string, halvesLater = 
   for (const at of [0, 5]) disks[at]?.joinZpool('local_z', true);
   const node = nodePrograms(disks);
   const ran: string[] = [];
-  const run: NodeWorld['run'] = async (program, args, within) => {
+  const run: NodeHost['run'] = async (program, args, within) => {
     const words = args.slice(5);
     if (program !== 'nsenter' || words[0] === 'list') return node.run(program, args, within);
     if (words[0] === 'add' || words[0] === 'replace') ran.push(words.join(' '));
@@ -23,7 +23,7 @@ async function arrange(halves: readonly string[], wanted: string, halvesLater = 
   };
   const pool = { kind: 'zfs', group: 'local_z', volume: 'none', mirror: true } as const;
   const names = wanted.split(' ').map((serial) => ({ serial }));
-  return { ran, ...(await arrangeZpool({ ...node, run }, pool, names)) };
+  return { ran, ...(await updateZpool({ ...node, run }, pool, names)) };
 }
 
 const underWay = ['a', 'replacing-1', '  b', '  c'];

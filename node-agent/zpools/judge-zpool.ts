@@ -1,6 +1,6 @@
 import type { NodePool } from '../../core/node-agent/protocol.ts';
 import { vdevsOf } from '../../core/storage/vdevs.ts';
-import { type BlockDevice, takenApart } from '../reading/block-device.ts';
+import { type BlockDevice, deviceStack } from '../reading/block-device.ts';
 import type { ZpoolLeaf } from './read-zpool.ts';
 
 export interface ZpoolChange {
@@ -17,12 +17,12 @@ export interface ZpoolChange {
  * Plans the changes that make a ZFS pool use exactly the `wanted` disks. New disks replace failed or unwanted ones, or
  * else are added.
  */
-export function judgeZpool(
+export function planZpoolChange(
   { group, mirror = false }: NodePool,
   leaves: readonly ZpoolLeaf[],
   { disks, wanted }: Readonly<Record<'disks' | 'wanted', readonly BlockDevice[]>>,
 ): ZpoolChange {
-  const holds = (disk: BlockDevice, { device }: ZpoolLeaf) => takenApart(disk).some(({ name }) => name === device);
+  const holds = (disk: BlockDevice, { device }: ZpoolLeaf) => deviceStack(disk).some(({ name }) => name === device);
   const taken = wanted.filter((disk) => !leaves.some((leaf) => holds(disk, leaf)));
   const leaving = leaves.filter((leaf) => !wanted.some((disk) => holds(disk, leaf)));
   const waiting = leaving.filter(({ within }) => within !== 'replacing');

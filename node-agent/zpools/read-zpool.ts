@@ -1,6 +1,6 @@
-import type { NodeWorld } from '../node-world.ts';
+import type { NodeHost } from '../node-world.ts';
 import { zpool } from '../pools/pool-commands.ts';
-import { say } from '../reading/read-node.ts';
+import { readOutput } from '../reading/read-node.ts';
 
 /** A leaf vdev: a disk that holds, or held, data of a ZFS pool. */
 export interface ZpoolLeaf {
@@ -13,18 +13,18 @@ export interface ZpoolLeaf {
 }
 
 /** Runs `zpool` and returns its output. Fault `node/unread`. */
-export function askZpool(world: NodeWorld, ...words: string[]): Promise<string> {
+export function runZpool(host: NodeHost, ...words: string[]): Promise<string> {
   const [program, ...args] = zpool(...words);
-  return say(world, program, args);
+  return readOutput(host, program, args);
 }
 
 /** Lists the data disks of a pool, without logs, caches and idle spares. Fault `node/unread`. */
-export async function readLeaves(world: NodeWorld, group: string, tries = 3): Promise<readonly ZpoolLeaf[]> {
-  const rows = rowsOf(await askZpool(world, 'status', '-L', group));
-  const ids = rowsOf(await askZpool(world, 'status', '-g', group));
+export async function readLeaves(host: NodeHost, group: string, tries = 3): Promise<readonly ZpoolLeaf[]> {
+  const rows = rowsOf(await runZpool(host, 'status', '-L', group));
+  const ids = rowsOf(await runZpool(host, 'status', '-g', group));
   const shapeOf = (all: typeof rows) => all.map(({ depth, state }) => `${depth} ${state}`).join();
   // A replacement may have finished between the two calls.
-  if (shapeOf(rows) !== shapeOf(ids)) return tries > 1 ? readLeaves(world, group, tries - 1) : [];
+  if (shapeOf(rows) !== shapeOf(ids)) return tries > 1 ? readLeaves(host, group, tries - 1) : [];
   return rows.flatMap(({ depth, name, state }, at) => {
     if ((rows[at + 1]?.depth ?? 0) > depth || name.startsWith('indirect-')) return [];
     const parent = rows.slice(0, at).findLast((row) => row.depth < depth)?.name ?? '';

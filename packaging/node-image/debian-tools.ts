@@ -12,12 +12,20 @@ export const tools: readonly string[] = [
 ];
 
 /** Dependencies that are only needed for package installation, login or scripts that never run in the image. */
-export const isLeftOut = (name: string): boolean =>
+export const isExcludedPackage = (name: string): boolean =>
   /^(perl|libperl|libgdbm|libdb5|libfile-find|libnumber|libtext-glob|usrmerge|dpkg|tar|debconf|adduser|passwd|libpam|libsemanage|sysvinit|init-system|lsb-base|gcc-\d+-base|libaudit-common|logsave)/.test(
     name,
   );
 
 /** Directories that are not needed at run time. */
-export const unreadFolders = ['doc', 'man', 'info', 'locale', 'perl', 'perl5', 'bash-completion', 'zsh', 'lintian'].map(
-  (name) => `./usr/share/${name}`,
-);
+export const excludedDirectories = [
+  'doc',
+  'man',
+  'info',
+  'locale',
+  'perl',
+  'perl5',
+  'bash-completion',
+  'zsh',
+  'lintian',
+].map((name) => `./usr/share/${name}`);

@@ -8,11 +8,11 @@ import { unpackDebian } from './unpack-debian.ts';
 export const entrypoint = ['/usr/bin/node', '/usr/lib/rackwright/node-agent.mjs'] as const;
 
 /**
- * Builds the node agent's root filesystem in a directory: Debian tools, Node and the program. `more` adds packages.
+ * Builds the node agent's root filesystem in a directory: Debian tools, Node and the program. `extraPackages` adds packages.
  * Returns the included packages.
  */
-export async function makeRoot(root: string, more: readonly string[] = []): Promise<readonly string[]> {
-  const packages = await unpackDebian([...tools, ...more], root);
+export async function buildRootfs(root: string, extraPackages: readonly string[] = []): Promise<readonly string[]> {
+  const packages = await unpackDebian([...tools, ...extraPackages], root);
   const [node, program] = entrypoint;
   await copyFile(process.execPath, join(root, node));
   await chmod(join(root, node), 0o755);

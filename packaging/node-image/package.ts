@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { entrypoint, makeRoot } from './make-root.ts';
+import { buildRootfs, entrypoint } from './make-root.ts';
 import { writeImage } from './write-image.ts';
 
 /** `npm run package` writes the node agent image for this host's architecture to dist/node-agent. */
@@ -10,7 +10,7 @@ const folder = join('dist', 'node-agent');
 const root = await mkdtemp(join(tmpdir(), 'rackwright-image-'));
 try {
   const { version } = JSON.parse(await readFile('package.json', 'utf8')) as { version: string };
-  const packages = await makeRoot(root);
+  const packages = await buildRootfs(root);
   const digest = await writeImage(folder, {
     ...{ root, entrypoint, tag: version, architecture: architectures[process.arch] ?? process.arch },
     labels: {

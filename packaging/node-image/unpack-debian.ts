@@ -3,11 +3,11 @@ import { mkdir, mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { isLeftOut, unreadFolders } from './debian-tools.ts';
+import { excludedDirectories, isExcludedPackage } from './debian-tools.ts';
 
 const execute = promisify(execFile);
 /** The timeout keeps a stalled download from blocking the build forever. */
-const atMost = { timeout: 600_000, maxBuffer: 16 * 1024 * 1024 };
+const execLimits = { timeout: 600_000, maxBuffer: 16 * 1024 * 1024 };
 
 /**
  * Unpacks Debian packages and their dependencies into a root filesystem. No maintainer script runs, so neither root nor
@@ -17,8 +17,8 @@ const atMost = { timeout: 600_000, maxBuffer: 16 * 1024 * 1024 };
 export async function unpackDebian(packages: readonly string[], root: string): Promise<readonly string[]> {
   const work = await mkdtemp(join(tmpdir(), 'rackwright-packages-'));
   try {
-    const all = (await closureOf(packages, work)).filter((name) => !isLeftOut(name));
-    await execute('apt-get', ['download', '-qq', ...all], { ...atMost, cwd: work });
+    const all = (await resolveDependencies(packages, work)).filter((name) => !isExcludedPackage(name));
+    await execute('apt-get', ['download', '-qq', ...all], { ...execLimits, cwd: work });
     for (const name of ['bin', 'sbin', 'lib', 'lib64']) {
       await mkdir(join(root, 'usr', name), { recursive: true });
       await symlink(`usr/${name}`, join(root, name));
@@ -32,19 +32,19 @@ export async function unpackDebian(packages: readonly string[], root: string): P
 }
 
 /** Returns the packages with all their dependencies, as for a system with nothing installed. */
-async function closureOf(packages: readonly string[], work: string): Promise<readonly string[]> {
+async function resolveDependencies(packages: readonly string[], work: string): Promise<readonly string[]> {
   const status = join(work, 'status');
   await writeFile(status, '');
   const options = [`Dir::State::status=${status}`, 'APT::Install-Recommends=false', 'Debug::NoLocking=true'];
-  const asked = [...options.flatMap((one) => ['-o', one]), '--print-uris', '-y', 'install', ...packages];
-  const { stdout } = await execute('apt-get', asked, atMost);
+  const args = [...options.flatMap((one) => ['-o', one]), '--print-uris', '-y', 'install', ...packages];
+  const { stdout } = await execute('apt-get', args, execLimits);
   return [...stdout.matchAll(/^'\S+' ([^_\s]+)_/gm)].map(([, name = '']) => name);
 }
 
 /** Extracts with tar, because `dpkg-deb --extract` would replace the merged-/usr symlinks with directories. */
 async function unpack(archive: string, root: string): Promise<void> {
-  await execute('sh', ['-c', 'dpkg-deb --fsys-tarfile "$0" > "$0.tar"', archive], atMost);
-  const leftOut = unreadFolders.map((folder) => `--exclude=${folder}`);
-  const how = ['--keep-directory-symlink', '--no-same-owner', ...leftOut];
-  await execute('tar', ['-x', '-f', `${archive}.tar`, '-C', root, ...how], atMost);
+  await execute('sh', ['-c', 'dpkg-deb --fsys-tarfile "$0" > "$0.tar"', archive], execLimits);
+  const excludes = excludedDirectories.map((folder) => `--exclude=${folder}`);
+  const tarOptions = ['--keep-directory-symlink', '--no-same-owner', ...excludes];
+  await execute('tar', ['-x', '-f', `${archive}.tar`, '-C', root, ...tarOptions], execLimits);
 }

@@ -70,23 +70,30 @@ export async function writeImage(folder: string, facts: ImageFacts): Promise<str
 
 /** Writes the layer. `layer` is the digest of the compressed archive, `content` that of the uncompressed one. */
 async function writeLayer(root: string, blobs: string): Promise<{ readonly layer: Blob; readonly content: string }> {
-  const sameEverywhere = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner', '--format=gnu'];
+  const reproducibleOptions = [
+    '--sort=name',
+    '--mtime=@0',
+    '--owner=0',
+    '--group=0',
+    '--numeric-owner',
+    '--format=gnu',
+  ];
   // The image also runs as the user `nobody`, so files must be readable regardless of the builder's umask.
-  const tar = spawn('tar', ['-c', ...sameEverywhere, '--mode=a+rX', '-C', root, '.'], {
+  const tar = spawn('tar', ['-c', ...reproducibleOptions, '--mode=a+rX', '-C', root, '.'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const over = once(tar, 'close');
-  const [content, packed] = [counting(), counting()];
+  const exited = once(tar, 'close');
+  const [content, packed] = [hashingStream(), hashingStream()];
   const file = join(blobs, 'layer');
   await pipeline(tar.stdout, content.stream, createGzip(), packed.stream, createWriteStream(file));
-  const [code] = (await over) as (number | null)[];
+  const [code] = (await exited) as (number | null)[];
   if (code !== 0) throw new Error(`tar could not pack ${root}`);
   const layer = packed.blob();
   await rename(file, join(blobs, layer.digest));
   return { layer, content: content.blob().digest };
 }
 
-function counting(): { readonly stream: Transform; blob(): Blob } {
+function hashingStream(): { readonly stream: Transform; blob(): Blob } {
   const hash = createHash('sha256');
   let size = 0;
   const stream = new PassThrough({

@@ -60,15 +60,15 @@ export async function importBundle(
   if (bundle === undefined) throw bundleMissing({ path });
   await cache.prepare();
   try {
-    let brought: AssetLock | undefined;
-    const here = new Set<string>();
+    let imported: AssetLock | undefined;
+    const verified = new Set<string>();
     for await (const { name, offsetBytes, sizeBytes } of membersOf(bundle, path)) {
-      if (brought === undefined) {
+      if (imported === undefined) {
         if (name !== lockFileName || sizeBytes > lockLimitBytes) {
           throw bundleBroken({ path, why: `its first entry is not ${lockFileName}` });
         }
-        brought = parseLock(new TextDecoder().decode(await bundle.read(offsetBytes, sizeBytes)), path);
-        refuseOtherPins(brought, lock);
+        imported = parseLock(new TextDecoder().decode(await bundle.read(offsetBytes, sizeBytes)), path);
+        ensurePinsMatch(imported, lock);
         continue;
       }
       const sha256 = /^sha256\/([0-9a-f]{64})$/.exec(name)?.[1];
@@ -87,21 +87,21 @@ export async function importBundle(
         throw bundleBroken({ path, why: `checksum mismatch for ${name}` });
       }
       await cache.keep(draft, sha256);
-      here.add(sha256);
+      verified.add(sha256);
     }
-    const missing = Object.entries(brought ?? {}).find(([, { sha256 }]) => !here.has(sha256));
-    if (brought === undefined || missing !== undefined) {
+    const missing = Object.entries(imported ?? {}).find(([, { sha256 }]) => !verified.has(sha256));
+    if (imported === undefined || missing !== undefined) {
       throw bundleBroken({ path, why: missing === undefined ? 'it is empty' : `${missing[0]} is missing` });
     }
-    await pin(brought, lockPath, files);
-    return brought;
+    await pin(imported, lockPath, files);
+    return imported;
   } finally {
     await bundle.close();
   }
 }
 
-function refuseOtherPins(brought: AssetLock, lock: AssetLock): void {
-  for (const [key, { sha256 }] of Object.entries(brought)) {
+function ensurePinsMatch(imported: AssetLock, lock: AssetLock): void {
+  for (const [key, { sha256 }] of Object.entries(imported)) {
     const pinned = lock[key]?.sha256;
     if (pinned !== undefined && pinned !== sha256) throw assetChanged({ asset: key, pinned, found: sha256 });
   }

@@ -38,7 +38,7 @@ export const assetUnusable = defineFault<{ asset: string; why: string }>('pxe/as
   remedy: () => 'Download the UKI for the Talos version in the rack file: rackwright assets pull.',
 });
 
-export const signatureRefused = defineFault<{ asset: string; why: string }>('pxe/signature-refused', {
+export const signatureInvalid = defineFault<{ asset: string; why: string }>('pxe/signature-refused', {
   kind: 'operator',
   exitCode: 3,
   title: ({ asset, why }) => `${asset} is not signed with the pinned certificate: ${why}`,
@@ -56,7 +56,7 @@ export const assetMissing = defineFault<{ asset: string; path: string }>('pxe/as
     'Run rackwright assets pull on a host that can reach the Image Factory, or rackwright assets import BUNDLE.',
 });
 
-export const schematicDiffers = defineFault<{ factory: string; wanted: string; given: string }>(
+export const schematicMismatch = defineFault<{ factory: string; wanted: string; given: string }>(
   'pxe/schematic-differs',
   {
     kind: 'operator',

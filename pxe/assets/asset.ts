@@ -9,7 +9,7 @@ export interface Asset {
 }
 
 /** Selects the boot assets of a rack. */
-export interface AssetWish {
+export interface AssetSelection {
   /** SHA-256 of the schematic, lower-case hex. */
   readonly schematic: string;
   /** Talos version, with the leading `v`. */
@@ -20,7 +20,7 @@ export interface AssetWish {
 }
 
 /** Lists the assets for each architecture: the UKI, and this version's kernel command line as a text file. */
-export function assetsOf({ schematic, version, architectures, secureBoot }: AssetWish): readonly Asset[] {
+export function assetsOf({ schematic, version, architectures, secureBoot }: AssetSelection): readonly Asset[] {
   const suffix = secureBoot ? '-secureboot' : '';
   return architectures.flatMap((architecture): Asset[] => [
     { kind: 'uki', architecture, key: `${schematic}/${version}/metal-${architecture}${suffix}-uki.efi` },

@@ -14,7 +14,7 @@ const limitBytes = 256 * 1024;
  * Verifies that one of the image's signatures covers its content and was made with this certificate's key (Windows
  * Authenticode Portable Executable Signature Format; SHA-256). Returns `undefined` if so, otherwise the reason.
  */
-export async function whyNotSigned(
+export async function findSignatureProblem(
   file: ReadableFile,
   image: PeImage,
   certificatePem: string,
@@ -29,7 +29,7 @@ export async function whyNotSigned(
   const bytes = await file.read(table.offsetBytes, table.sizeBytes);
   const reasons: string[] = [];
   for (const signature of signaturesIn(bytes)) {
-    const why = whyNotBy(signature, digest, certificate);
+    const why = checkSignature(signature, digest, certificate);
     if (why === undefined) return undefined;
     reasons.push(why);
   }
@@ -63,7 +63,7 @@ function signaturesIn(bytes: Uint8Array): Uint8Array[] {
   return found;
 }
 
-function whyNotBy(signature: Uint8Array, digest: Buffer, certificate: X509Certificate): string | undefined {
+function checkSignature(signature: Uint8Array, digest: Buffer, certificate: X509Certificate): string | undefined {
   let signed: SignedData;
   try {
     const content = AsnConvert.parse(signature, ContentInfo);

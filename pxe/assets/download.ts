@@ -12,7 +12,7 @@ export interface DownloadPorts {
 }
 
 const tries = 5;
-const firstPause = 1000;
+const initialBackoff = 1000;
 
 /**
  * Downloads a file to `path`, which is complete when this resolves. Resumes a partial download from an earlier attempt
@@ -22,15 +22,15 @@ const firstPause = 1000;
 export async function download(url: string, path: string, ports: DownloadPorts): Promise<void> {
   let why = '';
   for (let attempt = 0; attempt < tries; attempt += 1) {
-    if (attempt > 0) await ports.clock.sleep(millis(firstPause * 2 ** (attempt - 1)), ports.signal);
+    if (attempt > 0) await ports.clock.sleep(millis(initialBackoff * 2 ** (attempt - 1)), ports.signal);
     if (ports.signal.aborted) break;
     try {
-      const cut = await fetchRest(url, path, ports);
-      if (cut === undefined) {
+      const problem = await downloadRemainder(url, path, ports);
+      if (problem === undefined) {
         await ports.largeFiles.remove(tagPathOf(path));
         return;
       }
-      why = cut;
+      why = problem;
     } catch (thrown) {
       const fault = faultFrom(thrown);
       if (fault.kind !== 'environment') throw fault;
@@ -44,12 +44,12 @@ export async function download(url: string, path: string, ports: DownloadPorts):
 const tagPathOf = (path: string) => `${path}.tag`;
 
 /** Makes one attempt. Returns `undefined` if the file is complete, otherwise the reason. */
-async function fetchRest(url: string, path: string, ports: DownloadPorts): Promise<string | undefined> {
+async function downloadRemainder(url: string, path: string, ports: DownloadPorts): Promise<string | undefined> {
   const { files, largeFiles, openHttp, signal } = ports;
   const tag = await files.readText(tagPathOf(path));
-  const have = tag === undefined ? 0 : await sizeOf(files, path);
+  const partialBytes = tag === undefined ? 0 : await sizeOf(files, path);
   const headers: Record<string, string> =
-    tag === undefined || have === 0 ? {} : { range: `bytes=${have}-`, 'if-range': tag };
+    tag === undefined || partialBytes === 0 ? {} : { range: `bytes=${partialBytes}-`, 'if-range': tag };
   const answer = await openHttp({ method: 'GET', url, headers }, signal);
   if (answer.status === 416) {
     await largeFiles.remove(path);
@@ -57,18 +57,18 @@ async function fetchRest(url: string, path: string, ports: DownloadPorts): Promi
   }
   if (answer.status >= 500 || answer.status === 429) return `the server returned HTTP ${answer.status}`;
   const range = /^bytes (\d+)-\d+\/(\d+)$/.exec(answer.headers['content-range'] ?? '');
-  const isRest = answer.status === 206 && have > 0 && Number(range?.[1]) === have;
-  if (answer.status !== 200 && !isRest) {
-    throw assetRefused({ url, status: answer.status, text: await shortTextOf(answer) });
+  const isResumed = answer.status === 206 && partialBytes > 0 && Number(range?.[1]) === partialBytes;
+  if (answer.status !== 200 && !isResumed) {
+    throw assetRefused({ url, status: answer.status, text: await readErrorText(answer) });
   }
-  if (!isRest) await largeFiles.remove(path);
+  if (!isResumed) await largeFiles.remove(path);
   // A weak ETag (W/…) does not guarantee identical bytes.
   const { etag, 'last-modified': lastModified } = answer.headers;
   const newTag = etag === undefined || etag.startsWith('W/') ? lastModified : etag;
   if (newTag === undefined) await largeFiles.remove(tagPathOf(path));
   else await files.writeAtomically(tagPathOf(path), newTag, 0o644);
 
-  const length = isRest ? range?.[2] : answer.headers['content-length'];
+  const length = isResumed ? range?.[2] : answer.headers['content-length'];
   const written = await append(path, answer, largeFiles);
   if (length === undefined || written === Number(length)) return undefined;
   if (written > Number(length)) await largeFiles.remove(path);
@@ -97,7 +97,7 @@ async function sizeOf(files: Pick<Files, 'open'>, path: string): Promise<number>
 }
 
 /** Reads the start of a response body. The factory reports errors as plain text. */
-export async function shortTextOf({ body }: HttpDownload): Promise<string> {
+export async function readErrorText({ body }: HttpDownload): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';
   for await (const chunk of body) {

@@ -12,7 +12,7 @@ import { emptySchematic } from './asset.ts';
 import { AssetCache } from './asset-cache.ts';
 import { readLock } from './asset-lock.ts';
 import { peImage } from './pe.fixture.ts';
-import { type AssetSite, listAssets, pullAssets, verifyAssets } from './pull-assets.ts';
+import { type AssetConfig, listAssets, pullAssets, verifyAssets } from './pull-assets.ts';
 import { registerSchematic } from './register-schematic.ts';
 
 const version = 'v1.13.9';
@@ -33,7 +33,7 @@ const talosUki = (change: { version?: string; machine?: number; without?: string
 
 let directory: string;
 let factory: SimFactory;
-let site: AssetSite;
+let site: AssetConfig;
 
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-assets-'));
@@ -219,7 +219,7 @@ describe('registerSchematic', () => {
   });
 });
 
-function pull(what: AssetSite = site) {
+function pull(what: AssetConfig = site) {
   return pullAssets(what, {
     openHttp,
     files: nodeFiles,

@@ -1,13 +1,13 @@
 import type { Files } from '../../core/ports.ts';
-import { type Asset, type AssetWish, assetsOf, assetUrl } from './asset.ts';
+import { type Asset, type AssetSelection, assetsOf, assetUrl } from './asset.ts';
 import { AssetCache, hashOf } from './asset-cache.ts';
-import { assetChanged, assetMissing, assetUnusable, signatureRefused } from './asset-faults.ts';
+import { assetChanged, assetMissing, assetUnusable, signatureInvalid } from './asset-faults.ts';
 import { type AssetLock, type LockedAsset, readLock, renderLock } from './asset-lock.ts';
-import { whyNotSigned } from './authenticode.ts';
+import { findSignatureProblem } from './authenticode.ts';
 import { checkUki } from './check-uki.ts';
 import { type DownloadPorts, download } from './download.ts';
 
-export interface AssetSite extends AssetWish {
+export interface AssetConfig extends AssetSelection {
   readonly factory: string;
   /** Path of `rackwright.lock`. */
   readonly lockPath: string;
@@ -34,7 +34,7 @@ export interface PulledAsset {
 }
 
 /** Lists the assets that a rack needs, with their pin and cache state. Fault `pxe/lock-broken`. */
-export async function listAssets(site: AssetSite, files: Pick<Files, 'readText'>): Promise<readonly AssetState[]> {
+export async function listAssets(site: AssetConfig, files: Pick<Files, 'readText'>): Promise<readonly AssetState[]> {
   const lock = await readLock(files, site.lockPath);
   return Promise.all(
     assetsOf(site).map(async (asset) => {
@@ -50,7 +50,7 @@ export async function listAssets(site: AssetSite, files: Pick<Files, 'readText'>
  * `pxe/signature-refused`, `pxe/lock-broken`.
  */
 export async function pullAssets(
-  site: AssetSite,
+  site: AssetConfig,
   ports: DownloadPorts & { readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'> },
   onDone: (pulled: PulledAsset) => void = () => undefined,
 ): Promise<readonly PulledAsset[]> {
@@ -93,7 +93,7 @@ export async function pullAssets(
  * fault found; see {@link pullAssets}.
  */
 export async function verifyAssets(
-  site: AssetSite,
+  site: AssetConfig,
   files: Pick<Files, 'open' | 'readText'>,
 ): Promise<readonly PulledAsset[]> {
   const verified: PulledAsset[] = [];
@@ -115,7 +115,7 @@ export async function pin(
   await files.writeAtomically(lockPath, renderLock({ ...lock, ...more }), 0o644);
 }
 
-async function checkAsset(asset: Asset, path: string, site: AssetSite, files: Pick<Files, 'open'>): Promise<void> {
+async function checkAsset(asset: Asset, path: string, site: AssetConfig, files: Pick<Files, 'open'>): Promise<void> {
   if (asset.kind !== 'uki') return;
   const file = await files.open(path);
   if (file === undefined) throw assetMissing({ asset: asset.key, path });
@@ -126,8 +126,8 @@ async function checkAsset(asset: Asset, path: string, site: AssetSite, files: Pi
       architecture: asset.architecture,
     });
     if (site.certificate === undefined) return;
-    const why = await whyNotSigned(file, image, site.certificate);
-    if (why !== undefined) throw signatureRefused({ asset: asset.key, why });
+    const why = await findSignatureProblem(file, image, site.certificate);
+    if (why !== undefined) throw signatureInvalid({ asset: asset.key, why });
   } finally {
     await file.close();
   }

@@ -35,7 +35,7 @@ export interface BootFile {
 }
 
 /** A name that is advertised but never served. Firmware that gets "file not found" boots from disk immediately. */
-export const noSuchFile = 'boot-from-disk.efi';
+export const missingBootFile = 'boot-from-disk.efi';
 
 /**
  * The boot-file table: which client gets which file, over which transport. It is the only source of advertised and

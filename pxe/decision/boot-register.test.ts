@@ -3,11 +3,11 @@ import type { Event } from '../../core/event.ts';
 import type { Fact } from '../../core/machines/rack.ts';
 import { macOfBytes } from '../../core/values/mac-address.ts';
 import { bootFilesFor } from './boot-file.ts';
-import { BootRegister } from './boot-register.ts';
+import { BootTracker } from './boot-register.ts';
 import type { BootIntent } from './decide-boot.ts';
 import { httpClient, pxeClient } from './request.fixture.ts';
 
-describe('BootRegister', () => {
+describe('BootTracker', () => {
   it('records a fact for every request and emits an event only when the decision changes', () => {
     const { register, events, facts, wish } = registerWith({ kind: 'boot', machine: 'node-1' });
     register.decide(pxeClient);
@@ -62,7 +62,7 @@ function registerWith(intent: BootIntent) {
   let wished = intent;
   const events: Event[] = [];
   const facts: Fact[] = [];
-  const register = new BootRegister({
+  const register = new BootTracker({
     offers: { ukis: { amd64: '/srv/amd64' }, httpOrigin: 'http://10.0.0.2:8080' },
     emit: (event) => events.push(event),
     observe: (fact) => facts.push(fact),

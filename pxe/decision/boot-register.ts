@@ -1,24 +1,31 @@
 import type { Emit } from '../../core/event.ts';
 import type { Fact } from '../../core/machines/rack.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
-import { isDoctor } from '../doctor/asker.ts';
+import { isDoctorProbe } from '../doctor/asker.ts';
 import { RecentMap } from '../limits/recent-map.ts';
 import type { BootFile } from './boot-file.ts';
-import { type BootDecision, type BootIntent, type BootOffers, decideBoot, offeredBy, opens } from './decide-boot.ts';
+import {
+  type AvailableBootFiles,
+  allowsFile,
+  type BootDecision,
+  type BootIntent,
+  decideBoot,
+  offeredBy,
+} from './decide-boot.ts';
 import type { BootClient } from './identify-client.ts';
 
 /** Minimum number of machines remembered. The least recently seen are evicted first. */
 const capacity = 4096;
 
-export interface BootRegisterOptions {
-  readonly offers: BootOffers;
+export interface BootTrackerOptions {
+  readonly offers: AvailableBootFiles;
   readonly emit: Emit;
   readonly observe: (fact: Fact) => void;
   readonly intentOf: (client: BootClient) => BootIntent;
 }
 
 /** A machine's last request, decision and address. */
-interface Seen {
+interface TrackedClient {
   client: BootClient;
   decision: BootDecision;
   address: string | undefined;
@@ -28,22 +35,22 @@ interface Seen {
  * Tracks boot clients and the last decision reported for each. Stored decisions are never acted on: every packet and
  * file request calls `decideBoot` again, so a changed intent takes effect immediately.
  */
-export class BootRegister {
-  readonly #options: BootRegisterOptions;
-  readonly #seen = new RecentMap<MacAddress, Seen>(capacity);
+export class BootTracker {
+  readonly #options: BootTrackerOptions;
+  readonly #seen = new RecentMap<MacAddress, TrackedClient>(capacity);
   /** The clients that were not held at their last request. Files are served only for these. */
-  readonly #served = new RecentMap<MacAddress, Seen>(capacity);
+  readonly #served = new RecentMap<MacAddress, TrackedClient>(capacity);
   /** The last client to take each address. */
   readonly #holders = new RecentMap<string, MacAddress>(capacity);
 
-  constructor(options: BootRegisterOptions) {
+  constructor(options: BootTrackerOptions) {
     this.#options = options;
   }
 
   /** Decides what a client boots now. Records a fact every time, and emits an event only when the decision changes. */
   decide(client: BootClient): BootDecision {
     const decision = this.#evaluate(client);
-    if (isDoctor(client)) return decision;
+    if (isDoctorProbe(client)) return decision;
     const offered = offeredBy(decision);
     this.#options.observe({
       kind: 'boot',
@@ -55,7 +62,7 @@ export class BootRegister {
     const now = seen ?? { client, decision, address: undefined };
     if (seen === undefined) this.#seen.set(client.mac, now);
     if (decision.kind !== 'hold') this.#served.set(client.mac, now);
-    if (seen?.client.firmware !== client.firmware || !isSameAnswer(seen.decision, decision)) {
+    if (seen?.client.firmware !== client.firmware || !isSameDecision(seen.decision, decision)) {
       this.#options.emit({
         type: 'boot.decided',
         mac: client.mac,
@@ -76,7 +83,7 @@ export class BootRegister {
    * server may have assigned its address), so a file is served as long as any machine needs it.
    */
   isWanted(file: BootFile): boolean {
-    for (const { client } of this.#served.values()) if (opens(this.#evaluate(client), file)) return true;
+    for (const { client } of this.#served.values()) if (allowsFile(this.#evaluate(client), file)) return true;
     return false;
   }
 
@@ -114,7 +121,7 @@ export class BootRegister {
     this.#options.emit({ type: 'boot.addressed', mac, address });
   }
 
-  #seenAt(address: string): Seen | undefined {
+  #seenAt(address: string): TrackedClient | undefined {
     const mac = this.#holders.get(address);
     return mac === undefined ? undefined : this.#seen.get(mac);
   }
@@ -125,7 +132,7 @@ export class BootRegister {
 }
 
 /** Whether two decisions would look the same to the operator. */
-function isSameAnswer(one: BootDecision, other: BootDecision): boolean {
+function isSameDecision(one: BootDecision, other: BootDecision): boolean {
   if (one.kind !== other.kind || one.machine !== other.machine) return false;
   return one.kind !== 'hold' || other.kind !== 'hold' || one.reason === other.reason;
 }

@@ -5,12 +5,12 @@ import { renderIpxeScript } from '../ipxe/render-ipxe-script.ts';
 import { ukiMissing } from '../pxe-faults.ts';
 import { type BootFile, bootFiles, type CommandLines, type DiskScript, type Ukis } from './boot-file.ts';
 import type { Architecture } from './client-architecture.ts';
-import type { BootOffers } from './decide-boot.ts';
+import type { AvailableBootFiles } from './decide-boot.ts';
 
 /** Paths of iPXE binaries, by their name in the boot-file table. */
 export type Loaders = Readonly<Record<string, string>>;
 
-export interface ShelfOptions {
+export interface BootFileStoreOptions {
   readonly ukis: Ukis;
   /** Kernel command lines from the Image Factory. The UKI's embedded one is the fallback. */
   readonly commandLines?: CommandLines;
@@ -18,9 +18,9 @@ export interface ShelfOptions {
 }
 
 /** Provides the content for the boot-file table: UKIs, their sections, generated scripts and iPXE binaries. */
-export interface BootShelf {
+export interface BootFileStore {
   /** What is available, as input to `decideBoot`. */
-  readonly offers: Omit<BootOffers, 'httpOrigin'>;
+  readonly offers: Omit<AvailableBootFiles, 'httpOrigin'>;
   /**
    * Opens the current content of a row; `undefined` if there is none. `configUrl` is added to a script's kernel command
    * line, so that Talos starts with that config.
@@ -35,10 +35,10 @@ const diskScripts: Readonly<Record<DiskScript, string>> = {
 };
 
 /** Inspects the configured UKIs and returns the store. Fault `pxe/uki-missing`. */
-export async function stockShelf(
+export async function openBootFileStore(
   files: Pick<Files, 'open'>,
-  { ukis, commandLines = {}, loaders = {} }: ShelfOptions,
-): Promise<BootShelf> {
+  { ukis, commandLines = {}, loaders = {} }: BootFileStoreOptions,
+): Promise<BootFileStore> {
   const kernels: Architecture[] = [];
   for (const architecture of ['amd64', 'arm64'] as const) {
     const path = ukis[architecture];
@@ -62,8 +62,8 @@ export async function stockShelf(
       if (row.kind !== 'ipxe-script') return openSection(files, path, row.kind === 'linux' ? uki.linux : uki.initrd);
       const nameOf = (kind: BootFile['kind']) =>
         bootFiles.find((one) => one.kind === kind && one.source === row.source)?.name ?? '';
-      const words = [configUrl && `talos.config=${configUrl}`, commandLines[source] ?? uki.commandLine];
-      const commandLine = words.filter((one) => one !== undefined).join(' ');
+      const kernelArgs = [configUrl && `talos.config=${configUrl}`, commandLines[source] ?? uki.commandLine];
+      const commandLine = kernelArgs.filter((one) => one !== undefined).join(' ');
       return textFile(renderIpxeScript({ httpOrigin, linux: nameOf('linux'), initrd: nameOf('initrd'), commandLine }));
     },
   };

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { bootFiles } from './boot-file.ts';
 import {
-  admitStrangers,
+  type AvailableBootFiles,
+  admitUnknownMachines,
   advertisementOf,
+  allowsFile,
   type BootIntent,
-  type BootOffers,
-  type DiskThrough,
+  type DiskBootMethod,
   decideBoot,
   offeredBy,
-  opens,
 } from './decide-boot.ts';
 import type { BootClient, ClientFirmware } from './identify-client.ts';
 import { httpClient, pxeClient } from './request.fixture.ts';
 
-const offers: BootOffers = {
+const offers: AvailableBootFiles = {
   ukis: { amd64: '/srv/amd64', arm64: '/srv/arm64' },
   kernels: ['amd64', 'arm64'],
   loaders: ['undionly.kpxe', 'snponly.efi'],
@@ -91,10 +91,10 @@ describe('decideBoot', () => {
   describe('an installed machine that needs an offer to boot from disk', () => {
     const bios: BootClient = { ...pxeClient, firmware: 'bios-pxe', architectures: [0] };
     const ipxe: BootClient = { ...bios, firmware: 'ipxe' };
-    const toDisk = (client: BootClient, through: DiskThrough, more: Partial<BootOffers> = {}) =>
+    const toDisk = (client: BootClient, through: DiskBootMethod, more: Partial<AvailableBootFiles> = {}) =>
       decideBoot(client, { kind: 'local-disk', machine: 'node-1', through }, { ...offers, ...more });
 
-    it.each<[DiskThrough, readonly (string | undefined)[]]>([
+    it.each<[DiskBootMethod, readonly (string | undefined)[]]>([
       [
         'exit',
         [
@@ -127,8 +127,10 @@ describe('decideBoot', () => {
       expect(decisions.map(offeredBy)).toEqual(expected);
       for (const decision of decisions) {
         expect(decision.kind).toBe('local-disk');
-        const talos = bootFiles.filter((file) => opens(decision, file) && file.kind === 'uki');
-        expect([...talos, ...bootFiles.filter((file) => file.kind === 'initrd' && opens(decision, file))]).toEqual([]);
+        const talos = bootFiles.filter((file) => allowsFile(decision, file) && file.kind === 'uki');
+        expect([...talos, ...bootFiles.filter((file) => file.kind === 'initrd' && allowsFile(decision, file))]).toEqual(
+          [],
+        );
       }
     });
 
@@ -193,9 +195,9 @@ describe('decideBoot', () => {
   it('admits an unknown machine during discovery, but not one held for another reason', () => {
     const stranger: BootIntent = { kind: 'hold', reason: 'not in the rack file', isStranger: true };
     const doubted: BootIntent = { kind: 'hold', reason: 'two entries mean it' };
-    expect(admitStrangers(stranger, true)).toEqual({ kind: 'boot' });
-    expect(admitStrangers(stranger, false)).toBe(stranger);
-    expect(admitStrangers(doubted, true)).toBe(doubted);
-    expect(offeredBy(decideBoot(pxeClient, admitStrangers(stranger, true), offers))).toBe('tftp:talos-amd64.efi');
+    expect(admitUnknownMachines(stranger, true)).toEqual({ kind: 'boot' });
+    expect(admitUnknownMachines(stranger, false)).toBe(stranger);
+    expect(admitUnknownMachines(doubted, true)).toBe(doubted);
+    expect(offeredBy(decideBoot(pxeClient, admitUnknownMachines(stranger, true), offers))).toBe('tftp:talos-amd64.efi');
   });
 });

@@ -1,13 +1,20 @@
-import { type BootFile, bootFilesFor, type DiskScript, noSuchFile, type Transport, type Ukis } from './boot-file.ts';
+import {
+  type BootFile,
+  bootFilesFor,
+  type DiskScript,
+  missingBootFile,
+  type Transport,
+  type Ukis,
+} from './boot-file.ts';
 import type { Architecture } from './client-architecture.ts';
 import { architectureNames } from './client-architecture.ts';
 import type { BootClient } from './identify-client.ts';
 
 /** The boot method to use when the firmware supports several. */
-export type BootThrough = 'uefi-http' | 'uefi-tftp' | 'ipxe';
+export type BootMethod = 'uefi-http' | 'uefi-tftp' | 'ipxe';
 
 /** How an installed machine is directed to its disk: by an iPXE command, or by an offer of a missing file. */
-export type DiskThrough = DiskScript | 'not-found';
+export type DiskBootMethod = DiskScript | 'not-found';
 
 /** What should happen to a machine that powers on. `machine` is its name in the rack file. */
 export type BootIntent =
@@ -15,17 +22,17 @@ export type BootIntent =
       readonly kind: 'boot';
       /** Absent for an unknown machine that was admitted. */
       readonly machine?: string;
-      readonly through?: BootThrough;
+      readonly through?: BootMethod;
       /** The config that Talos starts with in maintenance mode. Only for machines that boot through iPXE. */
       readonly config?: string;
     }
   /** No offer is sent unless `through` is set. */
-  | { readonly kind: 'local-disk'; readonly machine: string; readonly through?: DiskThrough }
+  | { readonly kind: 'local-disk'; readonly machine: string; readonly through?: DiskBootMethod }
   /** `isStranger`: held only because it is not in the rack file. */
   | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string; readonly isStranger?: true };
 
 /** The boot files that are available. */
-export interface BootOffers {
+export interface AvailableBootFiles {
   readonly ukis: Ukis;
   /** Architectures whose UKI has the kernel and initrd sections that iPXE needs. */
   readonly kernels?: readonly Architecture[];
@@ -52,19 +59,19 @@ export type BootDecision =
   | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string };
 
 /** Decides what a machine boots. It is pure, so DHCP, TFTP and HTTP can call it for each packet and agree. */
-export function decideBoot(client: BootClient, intent: BootIntent, offers: BootOffers): BootDecision {
+export function decideBoot(client: BootClient, intent: BootIntent, offers: AvailableBootFiles): BootDecision {
   if (intent.kind === 'hold') {
     const { machine, reason } = intent;
     return { kind: 'hold', ...named(machine), reason };
   }
-  if (intent.kind === 'local-disk') return toDisk(client, intent, offers);
+  if (intent.kind === 'local-disk') return decideDiskBoot(client, intent, offers);
   const who = named(intent.machine);
   const hold = (reason: string): BootDecision => ({ kind: 'hold', ...who, reason });
   const rows = bootFilesFor(client).filter(({ source }) => source !== undefined);
-  if (rows.length === 0) return hold(`there is no boot file for ${namesOf(client)}${wayOut(client, ': ')}`);
+  if (rows.length === 0) return hold(`there is no boot file for ${namesOf(client)}${uefiHint(client, ': ')}`);
   const file = chooseRow(rows, intent.through);
   if (file === undefined)
-    return hold(`boot.through is ${intent.through ?? 'auto'}, but the request came from ${asks(client)}`);
+    return hold(`boot.through is ${intent.through ?? 'auto'}, but the request came from ${describeClient(client)}`);
   const { source = 'amd64' } = file;
   if (offers.ukis[source] === undefined) return hold(`boot.uki.${source} is not set in the rack file`);
   const url = `${offers.httpOrigin}/${file.name}`;
@@ -77,14 +84,14 @@ export function decideBoot(client: BootClient, intent: BootIntent, offers: BootO
   if (file.kind === 'ipxe-script') return { kind: 'ipxe-script', ...who, file, url };
   if (!offers.loaders?.includes(file.name)) {
     return hold(
-      `${namesOf(client)} needs iPXE (${file.name}), which was not found: install the Debian package ipxe${wayOut(client, ', or ')}`,
+      `${namesOf(client)} needs iPXE (${file.name}), which was not found: install the Debian package ipxe${uefiHint(client, ', or ')}`,
     );
   }
   return { kind: 'network-loader', ...who, file, ...(file.transport === 'http' ? { url } : {}) };
 }
 
 /** Picks the row for the configured method. By default prefers the iPXE script, then the UKI, then the iPXE binary. */
-function chooseRow(rows: readonly BootFile[], through: BootThrough | undefined): BootFile | undefined {
+function chooseRow(rows: readonly BootFile[], through: BootMethod | undefined): BootFile | undefined {
   const first = (...kinds: readonly string[]) => rows.find(({ kind }) => kinds.includes(kind));
   switch (through) {
     case undefined:
@@ -99,16 +106,16 @@ function chooseRow(rows: readonly BootFile[], through: BootThrough | undefined):
 }
 
 /** Directs a machine to its disk. Sends no offer if a required iPXE is missing or the client's transport is unknown. */
-function toDisk(
+function decideDiskBoot(
   client: BootClient,
   { machine, through }: Extract<BootIntent, { kind: 'local-disk' }>,
-  { httpOrigin, loaders = [] }: BootOffers,
+  { httpOrigin, loaders = [] }: AvailableBootFiles,
 ): BootDecision {
   const decision = { kind: 'local-disk', machine } as const;
   const transport = transportOf(client);
   if (through === undefined || transport === undefined) return decision;
   const vendorClass = transport === 'http' && client.firmware !== 'ipxe' ? 'HTTPClient' : 'PXEClient';
-  const tell = (name: string, file?: BootFile): BootDecision => ({
+  const offer = (name: string, file?: BootFile): BootDecision => ({
     ...decision,
     told: {
       bootFile: transport === 'http' ? `${httpOrigin}/${name}` : name,
@@ -116,10 +123,10 @@ function toDisk(
       ...(file === undefined ? {} : { file }),
     },
   });
-  if (through === 'not-found') return tell(noSuchFile);
+  if (through === 'not-found') return offer(missingBootFile);
   const rows = bootFilesFor(client);
   const file = rows.find(({ kind, name }) => kind === through || (kind === 'network-loader' && loaders.includes(name)));
-  return file === undefined ? decision : tell(file.name, file);
+  return file === undefined ? decision : offer(file.name, file);
 }
 
 /**
@@ -141,7 +148,7 @@ function transportOf(client: BootClient): Transport | undefined {
 }
 
 /** Whether a decision allows downloading this file: the offered file, or one that the offered script refers to. */
-export function opens(decision: BootDecision, file: BootFile): boolean {
+export function allowsFile(decision: BootDecision, file: BootFile): boolean {
   if (decision.kind === 'hold') return false;
   if (decision.kind === 'local-disk') return decision.told?.file === file;
   if (decision.file === file) return true;
@@ -182,7 +189,7 @@ export function offeredBy(decision: BootDecision): string | undefined {
 }
 
 /** Lets an unknown machine boot while discovery is open. Machines held for any other reason stay held. */
-export function admitStrangers(intent: BootIntent, isOpen: boolean): BootIntent {
+export function admitUnknownMachines(intent: BootIntent, isOpen: boolean): BootIntent {
   return isOpen && intent.kind === 'hold' && intent.isStranger ? { kind: 'boot' } : intent;
 }
 
@@ -190,7 +197,7 @@ const named = (machine: string | undefined) => (machine === undefined ? {} : { m
 
 const namesOf = ({ architectures }: BootClient) => architectureNames(architectures);
 
-const asks = (client: BootClient) => (client.firmware === 'ipxe' ? 'iPXE' : namesOf(client));
+const describeClient = (client: BootClient) => (client.firmware === 'ipxe' ? 'iPXE' : namesOf(client));
 
-const wayOut = ({ firmware }: BootClient, after: string) =>
+const uefiHint = ({ firmware }: BootClient, after: string) =>
   firmware === 'bios-pxe' || firmware === 'bios-http' ? `${after}set the machine to UEFI boot` : '';

@@ -1,4 +1,4 @@
-import { hexText } from '../../core/values/hex-text.ts';
+import { formatHex } from '../../core/values/hex-text.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import { dhcpOption } from '../dhcp/dhcp-option.ts';
 import { bootRequest, type DhcpPacket, macOf } from '../dhcp/dhcp-packet.ts';
@@ -100,7 +100,7 @@ function architecturesOf(packet: DhcpPacket): readonly number[] {
 function networkCardOf(packet: DhcpPacket): string | undefined {
   const value = optionValue(packet.options, 'ipxe')?.find(([code]) => code === 177)?.[1];
   if (value?.length !== 5 || value[0] !== 1) return undefined;
-  return hexText(value, [1, 2, ':', 3, 4]);
+  return formatHex(value, [1, 2, ':', 3, 4]);
 }
 
 /**
@@ -110,7 +110,7 @@ function networkCardOf(packet: DhcpPacket): string | undefined {
 export function uuidOf(packet: DhcpPacket): string | undefined {
   const value = packet.options.get(dhcpOption.clientMachineIdentifier);
   if (value?.length !== 17 || value[0] !== 0) return undefined;
-  return hexText(value, guidLayout);
+  return formatHex(value, guidLayout);
 }
 
 /** Positions of the GUID's octets, after the type octet. */

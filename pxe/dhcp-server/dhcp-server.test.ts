@@ -6,8 +6,8 @@ import { seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { bytesOfIpv4 } from '../dhcp/ipv4-bytes.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
-import { type AwaitedClients, DhcpServer } from './dhcp-server.ts';
-import { message, said, told, type Wish } from './lease-client.fixture.ts';
+import { DhcpServer, type ExpectedClients } from './dhcp-server.ts';
+import { type MessageFields, message, replyOption, summarizeReply } from './lease-client.fixture.ts';
 import { type LeaseNetworkOptions, leaseNetwork } from './lease-network.ts';
 import { LeaseStore } from './lease-store.ts';
 
@@ -35,7 +35,7 @@ let probed: string[];
 let events: Event[];
 let server: DhcpServer;
 
-async function start(networks = [home, behindRelay], awaited?: AwaitedClients) {
+async function start(networks = [home, behindRelay], awaited?: ExpectedClients) {
   server = new DhcpServer({
     serverAddress,
     networks: networks.map(leaseNetwork),
@@ -59,11 +59,11 @@ beforeEach(async () => {
   await start();
 });
 
-const ask = async (kind: Parameters<typeof message>[0], client: number, wish?: Wish) =>
-  said(await server.answer(message(kind, client, wish)));
+const ask = async (kind: Parameters<typeof message>[0], client: number, wish?: MessageFields) =>
+  summarizeReply(await server.answer(message(kind, client, wish)));
 
 /** Sends DISCOVER and REQUEST, like a client that accepts the offer. */
-async function lease(client: number, wish: Wish = {}): Promise<string> {
+async function lease(client: number, wish: MessageFields = {}): Promise<string> {
   const offer = await server.answer(message('discover', client, wish));
   if (offer === undefined) throw new Error('no offer');
   const requestedAddress = offer.yiaddr;
@@ -77,20 +77,22 @@ describe('DISCOVER', () => {
   it('gets a pool address with the network options', async () => {
     const offer = await server.answer(message('discover', 2));
     expect(offer?.yiaddr).toMatch(/^10\.0\.0\.1[0-9]$/);
-    expect([told(offer, 'serverIdentifier'), told(offer, 'subnetMask'), told(offer, 'router')]).toEqual([
-      serverAddress,
-      '255.255.255.0',
-      ['10.0.0.254'],
-    ]);
-    expect(told(offer, 'domainNameServer')).toEqual(['10.0.0.53', '10.0.0.54']);
-    expect([told(offer, 'leaseTime'), told(offer, 'renewalTime'), told(offer, 'rebindingTime')]).toEqual([
-      600, 300, 525,
-    ]);
+    expect([
+      replyOption(offer, 'serverIdentifier'),
+      replyOption(offer, 'subnetMask'),
+      replyOption(offer, 'router'),
+    ]).toEqual([serverAddress, '255.255.255.0', ['10.0.0.254']]);
+    expect(replyOption(offer, 'domainNameServer')).toEqual(['10.0.0.53', '10.0.0.54']);
+    expect([
+      replyOption(offer, 'leaseTime'),
+      replyOption(offer, 'renewalTime'),
+      replyOption(offer, 'rebindingTime'),
+    ]).toEqual([600, 300, 525]);
   });
 
   it('gets the reserved address and hostname from the rack file', async () => {
     const offer = await server.answer(message('discover', 1, { requestedAddress: '10.0.0.12' }));
-    expect([said(offer), told(offer, 'hostName')]).toEqual(['offer 10.0.0.101', 'cp-1']);
+    expect([summarizeReply(offer), replyOption(offer, 'hostName')]).toEqual(['offer 10.0.0.101', 'cp-1']);
   });
 
   it('gets the requested address if it is free and in the pool', async () => {
@@ -182,7 +184,7 @@ describe('REQUEST', () => {
     await new Promise(setImmediate);
     expect(answered).toBe(false);
     written.resolve(undefined);
-    expect(said(await ack)).toBe(`ack ${yiaddr}`);
+    expect(summarizeReply(await ack)).toBe(`ack ${yiaddr}`);
     expect(await files.readText('/leases')).toContain(`"address":"${yiaddr}"`);
   });
 
@@ -282,8 +284,12 @@ describe('RELEASE, DECLINE and INFORM', () => {
 
   it('answers INFORM without a lease', async () => {
     const reply = await server.answer(message('inform', 2, { ciaddr: '10.0.0.99' }));
-    expect([said(reply), reply?.ciaddr, told(reply, 'leaseTime')]).toEqual(['ack', '10.0.0.99', undefined]);
-    expect(told(reply, 'router')).toEqual(['10.0.0.254']);
+    expect([summarizeReply(reply), reply?.ciaddr, replyOption(reply, 'leaseTime')]).toEqual([
+      'ack',
+      '10.0.0.99',
+      undefined,
+    ]);
+    expect(replyOption(reply, 'router')).toEqual(['10.0.0.254']);
     expect(await files.readText('/leases')).toBeUndefined();
   });
 });
@@ -305,7 +311,7 @@ describe('a relay', () => {
       expect.stringMatching(/^10\.7\./) as string,
       expect.stringMatching(/^10\.7\./) as string,
     ]);
-    expect(told(second, 'subnetSelection')).toBe('10.7.0.0');
+    expect(replyOption(second, 'subnetSelection')).toBe('10.7.0.0');
     expect([...(first?.options ?? [])].at(-1)?.[0]).toBe(82);
   });
 
@@ -315,7 +321,7 @@ describe('a relay', () => {
     expect(await ask('discover', 2, { options })).toMatch(/^offer 10\.0\.0\./);
     const standIn = [encodedOption('relayAgentInformation', [[11, bytesOfIpv4('10.0.0.66')]])];
     const offer = await server.answer(message('discover', 3, { options: standIn }));
-    expect(told(offer, 'serverIdentifier')).toBe(serverAddress);
+    expect(replyOption(offer, 'serverIdentifier')).toBe(serverAddress);
   });
 
   it('gets no reply for a subnet without a pool', async () => {
@@ -326,7 +332,7 @@ describe('a relay', () => {
   it('may override the server identifier to receive renewals (RFC 5107)', async () => {
     const options = [encodedOption('relayAgentInformation', [[11, bytesOfIpv4('10.7.0.1')]])];
     const offer = await server.answer(message('discover', 2, { giaddr: '10.7.0.1', options }));
-    expect(told(offer, 'serverIdentifier')).toBe('10.7.0.1');
+    expect(replyOption(offer, 'serverIdentifier')).toBe('10.7.0.1');
     const requestedAddress = offer!.yiaddr;
     const wish = { giaddr: '10.7.0.1', options, requestedAddress, serverIdentifier: '10.7.0.1' };
     expect(await ask('request', 2, wish)).toBe(`ack ${requestedAddress}`);
@@ -375,7 +381,7 @@ describe('any sequence of messages', () => {
                 };
           const reply = await server.answer(message(kind, client, wish));
           if (kind === 'release' && held.get(address)?.client === client) held.delete(address);
-          if (!said(reply).startsWith('ack ')) continue;
+          if (!summarizeReply(reply).startsWith('ack ')) continue;
           const holder = held.get(reply!.yiaddr);
           expect(holder === undefined || holder.client === client || holder.until <= now).toBe(true);
           expect(reply!.yiaddr).not.toBe('10.0.0.15');

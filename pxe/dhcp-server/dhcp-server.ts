@@ -10,7 +10,7 @@ import { encodedOption, optionValue } from '../dhcp/option-table.ts';
 import { relayOptionOf } from '../dhcp/relay-option-of.ts';
 import { type BootFields, frameReply } from '../serving/frame-reply.ts';
 import type { Lease } from './lease.ts';
-import { LeaseBook } from './lease-book.ts';
+import { LeaseTable } from './lease-book.ts';
 import { type LeaseNetwork, networkOfRequest } from './lease-network.ts';
 import { leaseOptions } from './lease-options.ts';
 import type { LeaseStore } from './lease-store.ts';
@@ -31,16 +31,16 @@ export interface DhcpServerOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly emit: Emit;
   /** Machines that addresses are kept free for. Without it, the pool is first come, first served. */
-  readonly awaited?: AwaitedClients;
+  readonly awaited?: ExpectedClients;
 }
 
-export interface AwaitedClients {
+export interface ExpectedClients {
   readonly count: number;
   includes(client: MacAddress): boolean;
 }
 
 /** The context shared by all handlers of one request. */
-interface Asking {
+interface RequestContext {
   readonly request: DhcpPacket;
   readonly client: MacAddress;
   readonly network: LeaseNetwork;
@@ -53,7 +53,7 @@ interface Asking {
  */
 export class DhcpServer {
   readonly #options: DhcpServerOptions;
-  readonly #leases: LeaseBook;
+  readonly #leases: LeaseTable;
   /** Address searches in progress, by client. A repeated DISCOVER joins the first one's search. */
   readonly #searches = new Map<string, Promise<number | undefined>>();
   /** Expected clients that have sent a request. */
@@ -61,7 +61,7 @@ export class DhcpServer {
 
   constructor(options: DhcpServerOptions) {
     this.#options = options;
-    this.#leases = new LeaseBook(options.store.leases);
+    this.#leases = new LeaseTable(options.store.leases);
   }
 
   /** Returns the reply, or `undefined` if none is sent. Rejects if a lease could not be written to disk. */
@@ -76,29 +76,29 @@ export class DhcpServer {
       this.#drop(request, 'no pool is configured for the subnet of the client');
       return undefined;
     }
-    const asking = { request, client, network, boot };
+    const context = { request, client, network, boot };
     switch (messageTypeOf(request)) {
       case dhcpMessage.discover:
-        return this.#discover(asking);
+        return this.#discover(context);
       case dhcpMessage.request:
-        return this.#request(asking);
+        return this.#request(context);
       case dhcpMessage.release:
-        return this.#release(asking);
+        return this.#release(context);
       case dhcpMessage.decline:
-        return this.#decline(asking);
+        return this.#decline(context);
       case dhcpMessage.inform:
-        return this.#inform(asking);
+        return this.#inform(context);
       default:
         return undefined;
     }
   }
 
-  async #discover(asking: Asking): Promise<DhcpPacket | undefined> {
-    const { client, request, network } = asking;
+  async #discover(context: RequestContext): Promise<DhcpPacket | undefined> {
+    const { client, request, network } = context;
     const key = `${client} ${network.options.subnet}`;
     let search = this.#searches.get(key);
     if (search === undefined) {
-      search = this.#findAddress(asking).finally(() => this.#searches.delete(key));
+      search = this.#findAddress(context).finally(() => this.#searches.delete(key));
       this.#searches.set(key, search);
     }
     const address = await search;
@@ -106,16 +106,16 @@ export class DhcpServer {
       this.#drop(request, `no free address in ${network.options.subnet}`);
       return undefined;
     }
-    return this.#grant(asking, dhcpMessage.offer, address);
+    return this.#grant(context, dhcpMessage.offer, address);
   }
 
   /** Finds an address and holds it for the client. An address that the client does not already hold is probed first. */
-  async #findAddress({ client, request, network }: Asking): Promise<number | undefined> {
+  async #findAddress({ client, request, network }: RequestContext): Promise<number | undefined> {
     const requested = optionValue(request.options, 'requestedAddress');
     for (let tries = 0; tries < probesPerDiscover; tries += 1) {
       const now = this.#now();
-      const wish = requested === undefined ? undefined : parseIpv4(requested);
-      const address = this.#leases.choose(client, wish, network, now);
+      const preferred = requested === undefined ? undefined : parseIpv4(requested);
+      const address = this.#leases.choose(client, preferred, network, now);
       if (address === undefined || !this.#mayTake(client, network, now)) return undefined;
       const known = this.#leases.at(address);
       const isHeld = known?.client === client && known.until > now && known.state !== 'released';
@@ -146,8 +146,8 @@ export class DhcpServer {
   }
 
   /** Handles a REQUEST (RFC 2131 section 4.3.2): SELECTING (option 54), INIT-REBOOT (option 50) or renewal (ciaddr). */
-  async #request(asking: Asking): Promise<DhcpPacket | undefined> {
-    const { request, client, network } = asking;
+  async #request(context: RequestContext): Promise<DhcpPacket | undefined> {
+    const { request, client, network } = context;
     const chosen = optionValue(request.options, 'serverIdentifier');
     const lease = this.#leases.of(client, network);
     if (chosen !== undefined && !this.#isThisServer(request, chosen)) {
@@ -157,22 +157,23 @@ export class DhcpServer {
     const renewed = request.ciaddr === noAddress ? undefined : request.ciaddr;
     const address = parseIpv4(renewed ?? optionValue(request.options, 'requestedAddress') ?? '');
     if (address === undefined) return undefined;
-    if (!subnetContains(network.subnet, address)) return this.#nak(asking, 'address is in another subnet');
+    if (!subnetContains(network.subnet, address)) return this.#nak(context, 'address is in another subnet');
 
     const now = this.#now();
     const isOpen = (one: number) => this.#leases.isOpenTo(client, one, network, now);
     const reserved = network.reserved.get(client)?.address;
     const own = reserved !== undefined && isOpen(reserved) ? reserved : lease?.address;
-    if (address === own && isOpen(address)) return this.#bind(asking, address);
+    if (address === own && isOpen(address)) return this.#bind(context, address);
     // Ignore an unknown client, which another server may know, unless its address is leased to another client here.
-    const isStranger = chosen === undefined && own === undefined;
+    const isUnknownClient = chosen === undefined && own === undefined;
     const holder = this.#leases.at(address);
-    if (isStranger && (holder === undefined || holder.until <= now || holder.state === 'released')) return undefined;
-    return this.#nak(asking, 'address is not assigned to this client');
+    if (isUnknownClient && (holder === undefined || holder.until <= now || holder.state === 'released'))
+      return undefined;
+    return this.#nak(context, 'address is not assigned to this client');
   }
 
-  async #bind(asking: Asking, address: number): Promise<DhcpPacket> {
-    const { client, network } = asking;
+  async #bind(context: RequestContext, address: number): Promise<DhcpPacket> {
+    const { client, network } = context;
     const now = this.#now();
     const before = this.#leases.of(client, network);
     const isRenewal = before?.address === address && before.state === 'bound' && before.until > now;
@@ -187,10 +188,10 @@ export class DhcpServer {
     await Promise.all(writes);
     this.#leases.put(lease);
     this.#emitLeaseChange(client, address, isRenewal ? 'renewed' : 'given');
-    return this.#grant(asking, dhcpMessage.ack, address);
+    return this.#grant(context, dhcpMessage.ack, address);
   }
 
-  async #release({ client, request }: Asking): Promise<undefined> {
+  async #release({ client, request }: RequestContext): Promise<undefined> {
     const address = parseIpv4(request.ciaddr) ?? 0;
     const lease = this.#leases.at(address);
     if (lease?.client !== client || lease.state !== 'bound') return;
@@ -208,7 +209,7 @@ export class DhcpServer {
     await this.#options.store.commit(lease);
   }
 
-  async #decline({ client, request, network }: Asking): Promise<undefined> {
+  async #decline({ client, request, network }: RequestContext): Promise<undefined> {
     const address = parseIpv4(optionValue(request.options, 'requestedAddress') ?? '') ?? 0;
     const chosen = optionValue(request.options, 'serverIdentifier');
     if (chosen !== undefined && !this.#isThisServer(request, chosen)) return;
@@ -222,7 +223,7 @@ export class DhcpServer {
   }
 
   /** Answers a client that already has an address with the options only, without a lease. */
-  #inform({ request, client, network, boot }: Asking): DhcpPacket | undefined {
+  #inform({ request, client, network, boot }: RequestContext): DhcpPacket | undefined {
     if (request.ciaddr === noAddress) return undefined;
     return frameReply(request, {
       message: dhcpMessage.ack,
@@ -240,7 +241,7 @@ export class DhcpServer {
     await this.#options.store.commit(lease);
   }
 
-  #grant({ request, client, network, boot }: Asking, message: number, address: number): DhcpPacket {
+  #grant({ request, client, network, boot }: RequestContext, message: number, address: number): DhcpPacket {
     return frameReply(request, {
       message,
       serverIdentifier: this.#identifierFor(request),
@@ -251,7 +252,7 @@ export class DhcpServer {
     });
   }
 
-  #nak({ request }: Asking, why: string): DhcpPacket {
+  #nak({ request }: RequestContext, why: string): DhcpPacket {
     return frameReply(request, {
       message: dhcpMessage.nak,
       serverIdentifier: this.#identifierFor(request),

@@ -3,7 +3,7 @@ import type { Lease } from './lease.ts';
 import type { LeaseNetwork } from './lease-network.ts';
 
 /** The in-memory table of current, past and offered leases. */
-export class LeaseBook {
+export class LeaseTable {
   readonly #byAddress = new Map<number, Lease>();
   readonly #byClient = new Map<string, Set<number>>();
 
@@ -75,9 +75,11 @@ export class LeaseBook {
    * unused address starts at a hash of the client, so it gets the same address even if the lease file is lost.
    */
   choose(client: string, requested: number | undefined, network: LeaseNetwork, now: number): number | undefined {
-    const wishes = [network.reserved.get(client)?.address, this.of(client, network)?.address, requested];
-    const wish = wishes.find((address) => address !== undefined && this.isOpenTo(client, address, network, now));
-    if (wish !== undefined) return wish;
+    const candidates = [network.reserved.get(client)?.address, this.of(client, network)?.address, requested];
+    const preferred = candidates.find(
+      (address) => address !== undefined && this.isOpenTo(client, address, network, now),
+    );
+    if (preferred !== undefined) return preferred;
     const size = network.last - network.first + 1;
     if (size <= 0) return undefined;
     const start = hashOf(client) % size;

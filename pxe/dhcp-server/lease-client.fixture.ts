@@ -2,7 +2,7 @@ import { dhcpMessage } from '../dhcp/dhcp-option.ts';
 import { type DhcpPacket, messageTypeOf, noAddress } from '../dhcp/dhcp-packet.ts';
 import { encodedOption, type OptionName, type OptionValue, optionValue } from '../dhcp/option-table.ts';
 
-export interface Wish {
+export interface MessageFields {
   readonly requestedAddress?: string;
   readonly serverIdentifier?: string;
   readonly ciaddr?: string;
@@ -11,7 +11,7 @@ export interface Wish {
 }
 
 /** Builds a DHCP client message. `client` is the last octet of its MAC address. */
-export function message(kind: keyof typeof dhcpMessage, client: number, wish: Wish = {}): DhcpPacket {
+export function message(kind: keyof typeof dhcpMessage, client: number, fields: MessageFields = {}): DhcpPacket {
   const optional = <Name extends OptionName>(name: Name, value: OptionValue<Name> | undefined) =>
     value === undefined ? [] : [encodedOption(name, value)];
   return {
@@ -21,24 +21,24 @@ export function message(kind: keyof typeof dhcpMessage, client: number, wish: Wi
     xid: client,
     secs: 0,
     flags: 0,
-    ciaddr: wish.ciaddr ?? noAddress,
+    ciaddr: fields.ciaddr ?? noAddress,
     yiaddr: noAddress,
     siaddr: noAddress,
-    giaddr: wish.giaddr ?? noAddress,
+    giaddr: fields.giaddr ?? noAddress,
     chaddr: Uint8Array.of(0x52, 0x54, 0, 0, 0, client),
     sname: '',
     file: '',
     options: new Map([
       encodedOption('messageType', dhcpMessage[kind]),
-      ...optional('requestedAddress', wish.requestedAddress),
-      ...optional('serverIdentifier', wish.serverIdentifier),
-      ...(wish.options ?? []),
+      ...optional('requestedAddress', fields.requestedAddress),
+      ...optional('serverIdentifier', fields.serverIdentifier),
+      ...(fields.options ?? []),
     ]),
   };
 }
 
 /** Summarizes a reply: `offer 10.0.0.10`, `nak`, `silence`. */
-export function said(reply: DhcpPacket | undefined): string {
+export function summarizeReply(reply: DhcpPacket | undefined): string {
   if (reply === undefined) return 'silence';
   const type = messageTypeOf(reply);
   const name = Object.entries(dhcpMessage).find(([, code]) => code === type)?.[0] ?? `type ${type ?? 'none'}`;
@@ -46,5 +46,5 @@ export function said(reply: DhcpPacket | undefined): string {
 }
 
 /** Reads an option of a reply by name. */
-export const told = <Name extends OptionName>(reply: DhcpPacket | undefined, name: Name) =>
+export const replyOption = <Name extends OptionName>(reply: DhcpPacket | undefined, name: Name) =>
   reply === undefined ? undefined : optionValue(reply.options, name);

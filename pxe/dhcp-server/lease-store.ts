@@ -6,9 +6,9 @@ import type { Lease } from './lease.ts';
 type LeaseFiles = Pick<Files, 'readText' | 'openAppend' | 'writeAtomically'>;
 
 /** The file is compacted once it has this many more lines than leases. */
-const sparedLines = 10_000;
+const compactionThreshold = 10_000;
 
-const broken = defineFault<{ path: string; line: number; why: string }>('pxe/lease-file-broken', {
+const leaseFileCorrupt = defineFault<{ path: string; line: number; why: string }>('pxe/lease-file-broken', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path, line, why }) => `The lease file ${path} is corrupt at line ${line}: ${why}`,
@@ -52,7 +52,10 @@ export class LeaseStore {
     for (const [index, line] of lines.entries()) {
       const lease = parseLease(line);
       if (typeof lease === 'string') {
-        throw broken({ path, line: index + 1, why: lease }, { places: [{ file: path, path: '', line: index + 1 }] });
+        throw leaseFileCorrupt(
+          { path, line: index + 1, why: lease },
+          { places: [{ file: path, path: '', line: index + 1 }] },
+        );
       }
       leases.set(lease.address, lease);
     }
@@ -97,7 +100,7 @@ export class LeaseStore {
   }
 
   async #writeBatch(batch: readonly Lease[]): Promise<void> {
-    const isLong = this.#lines + batch.length > this.#leases.size + sparedLines;
+    const isLong = this.#lines + batch.length > this.#leases.size + compactionThreshold;
     if (this.#isTorn || isLong) {
       const all = new Map(this.#leases);
       for (const lease of batch) all.set(lease.address, lease);

@@ -48,7 +48,7 @@ class LanWithServer extends FakeNetwork {
   }
 }
 
-const open = (network: FakeNetwork, besideOthers = false, emit: Emit = () => undefined) =>
+const open = (network: FakeNetwork, allowOtherServers = false, emit: Emit = () => undefined) =>
   openDhcpServer({
     network,
     files: new MemoryFiles(),
@@ -59,7 +59,7 @@ const open = (network: FakeNetwork, besideOthers = false, emit: Emit = () => und
     serverAddress,
     networks: [{ subnet: '10.98.0.0/24', pool: { first: '10.98.0.10', last: '10.98.0.20' }, leaseTime: seconds(600) }],
     path: '/leases',
-    besideOthers,
+    allowOtherServers,
   });
 
 describe('openDhcpServer', () => {

@@ -2,8 +2,8 @@ import type { Emit } from '../../core/event.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Clock, Files, Network, Random } from '../../core/ports.ts';
 import { findDhcpServers } from '../doctor/find-dhcp-servers.ts';
-import { defaultFloodLimits, tellFewDrops } from '../limits/flood-limits.ts';
-import { type AwaitedClients, DhcpServer } from './dhcp-server.ts';
+import { defaultRateLimits, limitDropEvents } from '../limits/flood-limits.ts';
+import { DhcpServer, type ExpectedClients } from './dhcp-server.ts';
 import { type LeaseNetworkOptions, leaseNetwork } from './lease-network.ts';
 import { LeaseStore } from './lease-store.ts';
 import { openConflictProbe } from './probe-lease-conflict.ts';
@@ -32,8 +32,8 @@ export interface OpenDhcpServerOptions {
   /** The lease file. */
   readonly path: string;
   /** Skips the check for another DHCP server. */
-  readonly besideOthers?: boolean;
-  readonly awaited?: AwaitedClients;
+  readonly allowOtherServers?: boolean;
+  readonly awaited?: ExpectedClients;
 }
 
 /**
@@ -45,11 +45,11 @@ export async function openDhcpServer(
 ): Promise<{ readonly server: DhcpServer; readonly close: () => Promise<void> }> {
   const { network, files, clock, serverAddress, interfaceName } = options;
   const store = await LeaseStore.open(options.path, files);
-  if (!options.besideOthers) {
+  if (!options.allowOtherServers) {
     const [other] = await findDhcpServers({ ...options, address: serverAddress });
     if (other !== undefined) throw otherServer({ ...other, interfaceName });
   }
-  const emit = tellFewDrops(options.emit, defaultFloodLimits.dropsTold, clock);
+  const emit = limitDropEvents(options.emit, defaultRateLimits.dropEvents, clock);
   const prober = await openConflictProbe(serverAddress, { network, files, clock });
   const networks = options.networks.map((one) =>
     leaseNetwork({ ...one, excluded: [...(one.excluded ?? []), serverAddress] }),

@@ -6,14 +6,14 @@ import { RecentMap } from '../limits/recent-map.ts';
 export type ProbeConflict = (address: string, client: string) => Promise<boolean>;
 
 /** A host on the same segment answers ARP within milliseconds, and iPXE retransmits after one second. */
-const answerTime: Millis = millis(300);
+const arpTimeout: Millis = millis(300);
 
 /**
  * How long a probe result is cached. A forged DECLINE triggers a probe, and a machine sends only about one ICMP port
- * unreachable per second, which `probePackets` also depends on.
+ * unreachable per second, which `probeMtu` also depends on.
  */
-const memory: Millis = seconds(10);
-const mostRemembered = 4096;
+const cacheTtl: Millis = seconds(10);
+const cacheCapacity = 4096;
 
 /** The discard service (RFC 863). It does not matter whether the port is open. */
 const discardPort = 9;
@@ -47,19 +47,20 @@ export async function openConflictProbe(
     });
     return reading;
   };
-  const ask = async (address: string) => {
+  const resolveMac = async (address: string) => {
     socket.send(new Uint8Array(1), { address, port: discardPort });
-    await ports.clock.sleep(answerTime);
+    await ports.clock.sleep(arpTimeout);
     return (await table()).get(address);
   };
-  const asked = new RecentMap<string, { readonly at: Millis; readonly holder: Promise<string | undefined> }>(
-    mostRemembered,
+  const cache = new RecentMap<string, { readonly at: Millis; readonly holder: Promise<string | undefined> }>(
+    cacheCapacity,
   );
   return {
     probe: async (address, client) => {
       const now = ports.clock.monotonic();
-      let last = asked.get(address);
-      if (last === undefined || now - last.at >= memory) asked.set(address, (last = { at: now, holder: ask(address) }));
+      let last = cache.get(address);
+      if (last === undefined || now - last.at >= cacheTtl)
+        cache.set(address, (last = { at: now, holder: resolveMac(address) }));
       const holder = await last.holder;
       return holder !== undefined && holder !== client;
     },

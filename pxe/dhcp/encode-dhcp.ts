@@ -2,7 +2,7 @@ import { dhcpOption } from './dhcp-option.ts';
 import type { DhcpOptions } from './dhcp-options.ts';
 import { type DhcpPacket, headerSizeBytes, magicCookie } from './dhcp-packet.ts';
 import { writeIpv4 } from './ipv4-bytes.ts';
-import { type SharedOutOptions, sharedOut } from './share-out-options.ts';
+import { type OverloadedOptions, overloadOptions } from './share-out-options.ts';
 
 /** The smallest message that BOOTP relays and ROMs are known to accept (RFC 951: 300 bytes). */
 const minimumSizeBytes = 300;
@@ -14,16 +14,16 @@ const minimumSizeBytes = 300;
  */
 export function encodeDhcp(packet: DhcpPacket, maximumSizeBytes = Number.POSITIVE_INFINITY): Uint8Array {
   const plainSize = headerSizeBytes + sizeOfOptions(packet.options);
-  const shared = plainSize <= maximumSizeBytes ? undefined : sharedOutFor(packet, maximumSizeBytes);
-  const size = shared === undefined ? plainSize : headerSizeBytes + shared.main.length;
+  const overloaded = plainSize <= maximumSizeBytes ? undefined : overloadToFit(packet, maximumSizeBytes);
+  const size = overloaded === undefined ? plainSize : headerSizeBytes + overloaded.main.length;
   const bytes = zeros(Math.max(minimumSizeBytes, size));
   writeHeader(bytes, packet);
-  if (shared?.sname === undefined) writeText(bytes, 44, packet.sname, 64);
-  else bytes.set(shared.sname, 44);
-  if (shared?.file === undefined) writeText(bytes, 108, packet.file, 128);
-  else bytes.set(shared.file, 108);
-  if (shared === undefined) writeOptions(bytes, packet.options);
-  else bytes.set(shared.main, headerSizeBytes);
+  if (overloaded?.sname === undefined) writeText(bytes, 44, packet.sname, 64);
+  else bytes.set(overloaded.sname, 44);
+  if (overloaded?.file === undefined) writeText(bytes, 108, packet.file, 128);
+  else bytes.set(overloaded.file, 108);
+  if (overloaded === undefined) writeOptions(bytes, packet.options);
+  else bytes.set(overloaded.main, headerSizeBytes);
   return bytes;
 }
 
@@ -60,8 +60,8 @@ function writeText(bytes: Uint8Array, to: number, text: string, maximumLength: n
   for (let at = 0; at < length; at += 1) bytes[to + at] = text.charCodeAt(at);
 }
 
-function sharedOutFor(packet: DhcpPacket, maximumSizeBytes: number): SharedOutOptions | undefined {
-  return sharedOut(packet.options, {
+function overloadToFit(packet: DhcpPacket, maximumSizeBytes: number): OverloadedOptions | undefined {
+  return overloadOptions(packet.options, {
     main: maximumSizeBytes - headerSizeBytes,
     ...(packet.file === '' ? { file: 128 } : {}),
     ...(packet.sname === '' ? { sname: 64 } : {}),

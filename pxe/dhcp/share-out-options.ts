@@ -2,13 +2,13 @@ import { dhcpOption } from './dhcp-option.ts';
 import type { DhcpOptions } from './dhcp-options.ts';
 
 /** The encoded option fields, each with an end option. A field that is absent here keeps its normal content. */
-export interface SharedOutOptions {
+export interface OverloadedOptions {
   readonly main: Uint8Array;
   readonly file?: Uint8Array;
   readonly sname?: Uint8Array;
 }
 
-interface Room {
+interface FieldSizes {
   readonly main: number;
   readonly file?: number;
   readonly sname?: number;
@@ -20,8 +20,8 @@ class Field {
   readonly #roomBytes: number;
 
   /** One octet is reserved for the end option. */
-  constructor(roomBytes: number) {
-    this.#roomBytes = roomBytes - 1;
+  constructor(capacityBytes: number) {
+    this.#roomBytes = capacityBytes - 1;
   }
 
   take(code: number, value: Uint8Array): boolean {
@@ -40,14 +40,14 @@ class Field {
  * with space, so that readers without RFC 3396 understand it; only options over 255 bytes are split. Option 82 stays
  * last in the options field, where relays expect it. `undefined` if they do not fit.
  */
-export function sharedOut(options: DhcpOptions, room: Room): SharedOutOptions | undefined {
+export function overloadOptions(options: DhcpOptions, sizes: FieldSizes): OverloadedOptions | undefined {
   const relayInformation = options.get(dhcpOption.relayAgentInformation);
   const relayBytes = relayInformation === undefined ? 0 : 2 + relayInformation.length;
   if (relayBytes > 257) return undefined;
   const overloadBytes = 3;
-  const main = new Field(room.main - relayBytes - overloadBytes);
-  const file = room.file === undefined ? undefined : new Field(room.file);
-  const sname = room.sname === undefined ? undefined : new Field(room.sname);
+  const main = new Field(sizes.main - relayBytes - overloadBytes);
+  const file = sizes.file === undefined ? undefined : new Field(sizes.file);
+  const sname = sizes.sname === undefined ? undefined : new Field(sizes.sname);
   const fields = [main, file, sname].filter((field) => field !== undefined);
 
   for (const [code, value] of options) {
@@ -55,9 +55,9 @@ export function sharedOut(options: DhcpOptions, room: Room): SharedOutOptions | 
     let from = 0;
     for (let at = 0; at === 0 || at < value.length; at += 255) {
       const part = value.subarray(at, at + 255);
-      const taker = fields.findIndex((field, index) => index >= from && field.take(code, part));
-      if (taker < 0) return undefined;
-      from = taker;
+      const fieldIndex = fields.findIndex((field, index) => index >= from && field.take(code, part));
+      if (fieldIndex < 0) return undefined;
+      from = fieldIndex;
     }
   }
   const used = (field: Field | undefined) => (field?.parts.length ? field.bytes : undefined);

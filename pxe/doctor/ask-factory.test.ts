@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HttpDownloadCall } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { FakeClock, settle } from '../fake-world.fixture.ts';
-import { askFactory } from './ask-factory.ts';
+import { probeFactory } from './ask-factory.ts';
 
 const nothing = async function* () {
   yield* [];
@@ -11,21 +11,21 @@ const clock = new FakeClock();
 const patience = seconds(5);
 const answering = (status: number) => async () => ({ status, headers: {}, body: nothing() });
 
-describe('askFactory', () => {
+describe('probeFactory', () => {
   it('requests /versions with or without a trailing slash in the URL', async () => {
     const calls: HttpDownloadCall[] = [];
     const openHttp = async (call: HttpDownloadCall) => {
       calls.push(call);
       return answering(200)();
     };
-    expect(await askFactory('https://factory.lab/', { openHttp, clock, patience })).toBeUndefined();
+    expect(await probeFactory('https://factory.lab/', { openHttp, clock, patience })).toBeUndefined();
     expect(calls).toEqual([{ method: 'GET', url: 'https://factory.lab/versions' }]);
   });
 
   it('describes an error status and a connection failure', async () => {
-    expect(await askFactory('http://f', { openHttp: answering(503), clock, patience })).toBe('returned HTTP 503');
+    expect(await probeFactory('http://f', { openHttp: answering(503), clock, patience })).toBe('returned HTTP 503');
     const openHttp = () => Promise.reject(new Error('no route'));
-    expect(await askFactory('http://f', { openHttp, clock, patience })).toMatch(/^is unreachable \(.*no route/);
+    expect(await probeFactory('http://f', { openHttp, clock, patience })).toMatch(/^is unreachable \(.*no route/);
   });
 
   it('aborts the request after the timeout', async () => {
@@ -37,7 +37,7 @@ describe('askFactory', () => {
           reject(new Error('aborted'));
         });
       });
-    const asked = askFactory('http://f', { openHttp, clock, patience });
+    const asked = probeFactory('http://f', { openHttp, clock, patience });
     await settle();
     await clock.advance(patience);
     expect([await asked, isGivenUp]).toEqual(['timed out', true]);

@@ -6,18 +6,18 @@ import type { Millis } from '../../core/values/millis.ts';
  * Probes an Image Factory. Returns the problem, such as `returned HTTP 503`, or `undefined` if it responds within the
  * timeout. Never rejects.
  */
-export async function askFactory(
+export async function probeFactory(
   factory: string,
   { openHttp, clock, patience }: { openHttp: OpenHttp; clock: Pick<Clock, 'sleep'>; patience: Millis },
 ): Promise<string | undefined> {
-  const leaving = new AbortController();
-  const silence = clock.sleep(patience, leaving.signal).then(() => 'timed out');
+  const controller = new AbortController();
+  const timedOut = clock.sleep(patience, controller.signal).then(() => 'timed out');
   const url = `${factory.replace(/\/+$/, '')}/versions`;
-  const answer = openHttp({ method: 'GET', url }, leaving.signal).then(
+  const answer = openHttp({ method: 'GET', url }, controller.signal).then(
     ({ status }) => (status === 200 ? undefined : `returned HTTP ${status}`),
     (thrown: unknown) => `is unreachable (${faultFrom(thrown).message})`,
   );
-  const why = await Promise.race([answer, silence]);
-  leaving.abort();
+  const why = await Promise.race([answer, timedOut]);
+  controller.abort();
   return why;
 }

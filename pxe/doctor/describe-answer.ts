@@ -1,9 +1,9 @@
 import { noAddress } from '../dhcp/dhcp-packet.ts';
 import { optionValue } from '../dhcp/option-table.ts';
-import type { ServerAnswer } from './ask-servers.ts';
+import type { ServerReply } from './ask-servers.ts';
 
 /** The relevant fields of a reply. */
-export interface AnswerFacts {
+export interface ReplyFacts {
   /** Option 54, or else the datagram's source address. */
   readonly server: string;
   readonly hasServerIdentifier: boolean;
@@ -15,7 +15,7 @@ export interface AnswerFacts {
   readonly skipsDiscovery: boolean;
 }
 
-export function readAnswer({ from, packet }: ServerAnswer): AnswerFacts {
+export function parseReply({ from, packet }: ServerReply): ReplyFacts {
   const { options, yiaddr } = packet;
   const server = optionValue(options, 'serverIdentifier');
   const named = optionValue(options, 'vendorClass') ?? '';
@@ -37,9 +37,9 @@ export function readAnswer({ from, packet }: ServerAnswer): AnswerFacts {
  * 60 and 43, an address plus a proxy offer with 43, an address with option 60 only, an address plus a proxy offer with
  * option 60 only, an address with a file name (NetworkPkg/UefiPxeBcDxe).
  */
-export function describeAnswer(answer: ServerAnswer): string {
+export function describeReply(answer: ServerReply): string {
   const { asker } = answer;
-  const facts = readAnswer(answer);
+  const facts = parseReply(answer);
   const isUefi = asker.architecture !== 0;
   if (isUefi && !facts.hasServerIdentifier) return 'ignores the offer: UEFI requires a server identifier (option 54)';
   if (asker.transport === 'http') return describeForHttp(facts);
@@ -52,7 +52,7 @@ export function describeAnswer(answer: ServerAnswer): string {
   return `queries ${facts.server} on port 4011, and fails with PXE-E16 if it does not respond`;
 }
 
-function describeForHttp({ vendorClass, bootFile, offeredAddress }: AnswerFacts): string {
+function describeForHttp({ vendorClass, bootFile, offeredAddress }: ReplyFacts): string {
   if (vendorClass === 'HTTPClient' && bootFile !== undefined) return `boots ${bootFile}`;
   return offeredAddress === undefined ? 'ignores the offer: it is not an HTTP boot offer' : 'accepts the address';
 }

@@ -1,10 +1,10 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { noAddress } from '../dhcp/dhcp-packet.ts';
 import { optionValue } from '../dhcp/option-table.ts';
-import { type AskServersOptions, askServers } from './ask-servers.ts';
+import { type ProbeDhcpOptions, probeDhcpServers } from './ask-servers.ts';
 
 /** dnsmasq probes an address for three seconds before it offers it. */
-const patience: Millis = seconds(5);
+const offerTimeout: Millis = seconds(5);
 
 export interface FoundDhcpServer {
   readonly server: string;
@@ -14,9 +14,9 @@ export interface FoundDhcpServer {
 
 /** Finds the other servers that offer addresses on this address's network. Takes five seconds. */
 export async function findDhcpServers(
-  options: Omit<AskServersOptions, 'patience'>,
+  options: Omit<ProbeDhcpOptions, 'patience'>,
 ): Promise<readonly FoundDhcpServer[]> {
-  const answers = await askServers({ ...options, patience });
+  const answers = await probeDhcpServers({ ...options, patience: offerTimeout });
   const found = answers
     .filter(({ packet }) => packet.yiaddr !== noAddress)
     .map(({ packet, from }) => ({

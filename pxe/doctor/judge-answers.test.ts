@@ -3,17 +3,17 @@ import { identifyClient } from '../decision/identify-client.ts';
 import { dhcpMessage } from '../dhcp/dhcp-option.ts';
 import { bootReply, type DhcpPacket, noAddress } from '../dhcp/dhcp-packet.ts';
 import { encodedOption, type OptionName, type OptionValue } from '../dhcp/option-table.ts';
-import { type Asker, askers, composeDiscover } from './asker.ts';
-import { describeAnswer } from './describe-answer.ts';
-import { judgeAnswers } from './judge-answers.ts';
+import { composeDiscover, type ProbeClient, probeClients } from './asker.ts';
+import { describeReply } from './describe-answer.ts';
+import { evaluateReplies } from './judge-answers.ts';
 
 const noise = Uint8Array.from({ length: 16 }, (_, at) => at);
-const [pxe, http] = askers as [Asker, Asker];
+const [pxe, http] = probeClients as [ProbeClient, ProbeClient];
 const skipDiscovery: OptionValue<'vendorSpecific'> = [[6, Uint8Array.of(8)]];
 
 type Options = { readonly [Name in OptionName]?: OptionValue<Name> };
 
-function answerOf(asker: Asker, options: Options, header: Partial<DhcpPacket> = {}) {
+function answerOf(asker: ProbeClient, options: Options, header: Partial<DhcpPacket> = {}) {
   const named = { messageType: dhcpMessage.offer, serverIdentifier: '10.0.0.1', ...options };
   const packet: DhcpPacket = {
     ...composeDiscover(asker, noise),
@@ -25,10 +25,10 @@ function answerOf(asker: Asker, options: Options, header: Partial<DhcpPacket> = 
   return { asker, from: '10.0.0.1', packet };
 }
 const idsOf = (...answers: ReturnType<typeof answerOf>[]) =>
-  judgeAnswers(answers, ['10.0.0.2']).map(({ id, verdict }) => `${verdict} ${id}`);
+  evaluateReplies(answers, ['10.0.0.2']).map(({ id, verdict }) => `${verdict} ${id}`);
 
 describe('DHCP probes', () => {
-  it.each(askers)('are identified as firmware by a boot server: $name', (asker) => {
+  it.each(probeClients)('are identified as firmware by a boot server: $name', (asker) => {
     expect(identifyClient(composeDiscover(asker, noise), 'dhcp')).toMatchObject({
       kind: 'client',
       client: { architectures: [asker.architecture], mac: '02:04:05:06:07:08' },
@@ -40,19 +40,19 @@ describe('evaluating DHCP replies', () => {
   it('passes a server that offers addresses without boot options', () => {
     const answer = answerOf(pxe, {});
     expect(idsOf(answer)).toEqual(['pass boot/dhcp-server']);
-    expect(describeAnswer(answer)).toBe('accepts the address');
+    expect(describeReply(answer)).toBe('accepts the address');
   });
 
   it('fails a server that sends option 60 without option 43', () => {
     const answer = answerOf(pxe, { vendorClass: 'PXEClient' });
     expect(idsOf(answer, answerOf(http, {}))).toEqual(['pass boot/dhcp-server', 'fail boot/option-60-alone']);
-    expect(describeAnswer(answer)).toMatch(/^queries 10\.0\.0\.1 on port 4011.*PXE-E16/);
+    expect(describeReply(answer)).toMatch(/^queries 10\.0\.0\.1 on port 4011.*PXE-E16/);
   });
 
   it('only warns about option 60 without option 43 when boot.dhcp is firmware', () => {
     const answers = [answerOf(pxe, { vendorClass: 'PXEClient' })];
     const judged = (dhcp?: 'proxy' | 'firmware') =>
-      judgeAnswers(answers, ['10.0.0.2'], dhcp).find(({ id }) => id === 'boot/option-60-alone');
+      evaluateReplies(answers, ['10.0.0.2'], dhcp).find(({ id }) => id === 'boot/option-60-alone');
     const { verdict, says, remedy } = judged('firmware') ?? {};
     expect(verdict).toBe('warn');
     expect(says).toMatch(
@@ -69,12 +69,12 @@ describe('evaluating DHCP replies', () => {
   it('distinguishes a competing boot server from a stale boot file name', () => {
     const boots = answerOf(pxe, { vendorClass: 'PXEClient', vendorSpecific: skipDiscovery, bootFileName: 'a.efi' });
     expect(idsOf(boots)).toEqual(['pass boot/dhcp-server', 'fail boot/foreign-boot-file']);
-    expect(describeAnswer(boots)).toBe('boots a.efi');
+    expect(describeReply(boots)).toBe('boots a.efi');
     const stale = answerOf(pxe, {}, { file: 'stale.0' });
     expect(idsOf(stale)).toEqual(['pass boot/dhcp-server', 'warn boot/stale-boot-file']);
     const overHttp = answerOf(http, { vendorClass: 'HTTPClient', bootFileName: 'http://10.0.0.1/a.efi' });
     expect(idsOf(overHttp)).toEqual(['pass boot/dhcp-server', 'fail boot/foreign-boot-file']);
-    expect(describeAnswer(overHttp)).toBe('boots http://10.0.0.1/a.efi');
+    expect(describeReply(overHttp)).toBe('boots http://10.0.0.1/a.efi');
   });
 
   it('distinguishes a second ProxyDHCP server from Rackwright', () => {
@@ -102,6 +102,6 @@ describe('evaluating DHCP replies', () => {
     const options = new Map([...packet.options].filter(([code]) => code !== 54));
     const mute = { ...answer, packet: { ...packet, options } };
     expect(idsOf(mute)).toEqual(['pass boot/dhcp-server', 'warn boot/no-server-identifier']);
-    expect(describeAnswer(mute)).toMatch(/^ignores the offer: UEFI requires/);
+    expect(describeReply(mute)).toMatch(/^ignores the offer: UEFI requires/);
   });
 });

@@ -1,24 +1,24 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import type { ServerAnswer } from './ask-servers.ts';
-import { type AnswerFacts, readAnswer } from './describe-answer.ts';
+import type { ServerReply } from './ask-servers.ts';
+import { parseReply, type ReplyFacts } from './describe-answer.ts';
 import type { Finding } from './finding.ts';
 
 /**
  * Evaluates whether the network's DHCP servers interfere with booting from Rackwright. `ours` lists this host's
  * addresses; `dhcp` is the rack file's `boot.dhcp`, if there is one.
  */
-export function judgeAnswers(
-  answers: readonly ServerAnswer[],
+export function evaluateReplies(
+  answers: readonly ServerReply[],
   ours: readonly string[],
   dhcp?: RackSpec['boot']['dhcp'],
 ): Finding[] {
-  const read = answers.map((answer) => ({ answer, facts: readAnswer(answer) }));
+  const read = answers.map((answer) => ({ answer, facts: parseReply(answer) }));
   const foreign = read.filter(({ facts }) => !ours.includes(facts.server));
   return [
-    ...judgeAddresses(read.map(({ facts }) => facts)),
+    ...evaluateDhcpServers(read.map(({ facts }) => facts)),
     ...perServer(
-      foreign.filter(({ answer, facts }) => answer.asker.transport === 'pxe' && isBareClass(facts)),
-      (server) => judgeBareClass(server, dhcp === 'firmware'),
+      foreign.filter(({ answer, facts }) => answer.asker.transport === 'pxe' && hasOption60Only(facts)),
+      (server) => evaluateOption60Only(server, dhcp === 'firmware'),
     ),
     ...perServer(
       foreign.filter(({ facts }) => facts.offeredAddress === undefined && facts.bootFile !== undefined),
@@ -30,7 +30,7 @@ export function judgeAnswers(
       }),
     ),
     ...perServer(
-      foreign.filter(({ facts }) => facts.offeredAddress !== undefined && boots(facts)),
+      foreign.filter(({ facts }) => facts.offeredAddress !== undefined && offersBoot(facts)),
       (server, { bootFile = '' }) => ({
         id: 'boot/foreign-boot-file',
         verdict: 'fail',
@@ -62,17 +62,17 @@ export function judgeAnswers(
   ];
 }
 
-const boots = ({ vendorClass, bootFile, skipsDiscovery }: AnswerFacts) =>
+const offersBoot = ({ vendorClass, bootFile, skipsDiscovery }: ReplyFacts) =>
   bootFile !== undefined && (vendorClass === 'HTTPClient' || (vendorClass === 'PXEClient' && skipsDiscovery));
 
 /** Option 60 without discovery control makes firmware query the DHCP server itself for a boot server (BINL). */
-const isBareClass = (facts: AnswerFacts) =>
+const hasOption60Only = (facts: ReplyFacts) =>
   facts.offeredAddress !== undefined && facts.vendorClass === 'PXEClient' && !facts.skipsDiscovery;
 
 /**
  * UEFI prefers Rackwright's offer if it has both an address and a boot file. iPXE accepts the first address offered.
  */
-function judgeBareClass(server: string, givesAddresses: boolean): Finding {
+function evaluateOption60Only(server: string, givesAddresses: boolean): Finding {
   const id = 'boot/option-60-alone';
   const remedy = `Remove option 60 (vendor class PXEClient) from DHCP server ${server} (see docs/runbooks/option-60.md). If that is not possible, `;
   if (givesAddresses) {
@@ -91,9 +91,9 @@ function judgeBareClass(server: string, givesAddresses: boolean): Finding {
   };
 }
 
-function judgeAddresses(facts: readonly AnswerFacts[]): Finding[] {
-  const givers = [...new Set(facts.filter((one) => one.offeredAddress !== undefined).map(({ server }) => server))];
-  const [first] = givers;
+function evaluateDhcpServers(facts: readonly ReplyFacts[]): Finding[] {
+  const servers = [...new Set(facts.filter((one) => one.offeredAddress !== undefined).map(({ server }) => server))];
+  const [first] = servers;
   if (first === undefined) {
     return [
       {
@@ -104,12 +104,12 @@ function judgeAddresses(facts: readonly AnswerFacts[]): Finding[] {
       },
     ];
   }
-  if (givers.length === 1) return [{ id: 'boot/dhcp-server', verdict: 'pass', says: `${first} offers addresses` }];
+  if (servers.length === 1) return [{ id: 'boot/dhcp-server', verdict: 'pass', says: `${first} offers addresses` }];
   return [
     {
       id: 'boot/dhcp-server',
       verdict: 'warn',
-      says: `${givers.join(' and ')} each offer addresses, so machines may use any of them`,
+      says: `${servers.join(' and ')} each offer addresses, so machines may use any of them`,
       remedy: 'Run only one DHCP server on this network, unless they are a failover pair that shares leases.',
     },
   ];
@@ -117,10 +117,10 @@ function judgeAddresses(facts: readonly AnswerFacts[]): Finding[] {
 
 /** Returns one finding per server, although each simulated firmware got its own reply. */
 function perServer(
-  answers: readonly { readonly facts: AnswerFacts }[],
-  find: (server: string, facts: AnswerFacts) => Finding,
+  answers: readonly { readonly facts: ReplyFacts }[],
+  find: (server: string, facts: ReplyFacts) => Finding,
 ): Finding[] {
-  const firsts = new Map<string, AnswerFacts>();
+  const firsts = new Map<string, ReplyFacts>();
   for (const { facts } of answers) if (!firsts.has(facts.server)) firsts.set(facts.server, facts);
   return [...firsts].map(([server, facts]) => find(server, facts));
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HostFacts } from './host-facts.ts';
-import { judgeHost } from './judge-host.ts';
+import { evaluateHost } from './judge-host.ts';
 
 const good: HostFacts = {
   interface: { name: 'eno2', addresses: ['10.0.0.2'], isWireless: false, carriesDefaultRoute: false },
@@ -15,7 +15,7 @@ const good: HostFacts = {
   isClockSynchronized: true,
 };
 const verdict = (facts: Partial<HostFacts>, id: string) =>
-  judgeHost({ ...good, ...facts }).find((finding) => finding.id === id)?.verdict;
+  evaluateHost({ ...good, ...facts }).find((finding) => finding.id === id)?.verdict;
 const without = (key: keyof HostFacts) => {
   const { [key]: _, ...rest } = good;
   return rest as HostFacts;
@@ -28,7 +28,7 @@ const iPXE = (names: readonly string[], isWanted: boolean) => ({
 
 describe('evaluating the host', () => {
   it('passes a host without problems', () => {
-    expect(judgeHost(good).map((finding) => finding.verdict)).toEqual(Array(9).fill('pass'));
+    expect(evaluateHost(good).map((finding) => finding.verdict)).toEqual(Array(9).fill('pass'));
   });
 
   const link = { name: 'wlan0', addresses: ['10.0.0.2'] };
@@ -114,11 +114,13 @@ describe('evaluating the host', () => {
     ['freeBytes', 'boot/disk-space', 'unknown'],
     ['isClockSynchronized', 'boot/clock', 'unknown'],
   ] as const)('never passes a fact that could not be read: %s', (key, id, expected) => {
-    expect(judgeHost(without(key)).find((one) => one.id === id)?.verdict).toBe(expected);
+    expect(evaluateHost(without(key)).find((one) => one.id === id)?.verdict).toBe(expected);
   });
 
   it('names only the missing iPXE binary', () => {
-    const judged = judgeHost({ ...good, loaders: iPXE(['undionly.kpxe'], true) }).find(({ id }) => id === 'boot/ipxe');
+    const judged = evaluateHost({ ...good, loaders: iPXE(['undionly.kpxe'], true) }).find(
+      ({ id }) => id === 'boot/ipxe',
+    );
     expect(judged?.says).toBe('The rack file requires iPXE, but snponly.efi could not be found');
   });
 
@@ -131,7 +133,7 @@ describe('evaluating the host', () => {
       loaders: iPXE([], false),
       factory: { origin: 'https://f', isNeeded: true, why: 'timed out' },
     };
-    for (const finding of judgeHost(bad)) {
+    for (const finding of evaluateHost(bad)) {
       if (finding.verdict !== 'pass') expect(finding.remedy).toMatch(/\.$/);
     }
   });

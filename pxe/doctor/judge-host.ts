@@ -5,27 +5,27 @@ import type { HostFacts, HostPort } from './host-facts.ts';
 
 const mebibyte = 2 ** 20;
 /** A Talos UKI is about 100 MiB. A file of a few kilobytes is probably an HTTP error page. */
-const smallestUkiBytes = 16 * mebibyte;
-const wantedFreeBytes = 512 * mebibyte;
+const minUkiBytes = 16 * mebibyte;
+const minFreeBytes = 512 * mebibyte;
 /** The start of 2026. An earlier time predates this program, so the clock was never set. */
 const earliestMs = 1_767_225_600_000;
 
 /** Evaluates whether this host can run the boot server. */
-export function judgeHost(facts: HostFacts): Finding[] {
+export function evaluateHost(facts: HostFacts): Finding[] {
   return [
-    ...judgeInterface(facts.interface),
-    ...facts.ports.map(judgePort),
-    judgeFirewall(facts),
-    ...facts.ukis.map(judgeUki),
-    ...(facts.loaders === undefined ? [] : [judgeLoaders(facts.loaders)]),
-    ...(facts.cache === undefined ? [] : [judgeCache(facts.cache)]),
-    ...(facts.factory === undefined ? [] : [judgeFactory(facts.factory)]),
-    judgeSpace(facts.freeBytes),
-    judgeClock(facts),
+    ...evaluateInterface(facts.interface),
+    ...facts.ports.map(evaluatePort),
+    evaluateFirewall(facts),
+    ...facts.ukis.map(evaluateUki),
+    ...(facts.loaders === undefined ? [] : [evaluateLoaders(facts.loaders)]),
+    ...(facts.cache === undefined ? [] : [evaluateCache(facts.cache)]),
+    ...(facts.factory === undefined ? [] : [evaluateFactory(facts.factory)]),
+    evaluateDiskSpace(facts.freeBytes),
+    evaluateClock(facts),
   ];
 }
 
-function judgeInterface(link: HostFacts['interface']): Finding[] {
+function evaluateInterface(link: HostFacts['interface']): Finding[] {
   const id = 'boot/interface';
   if (link === undefined) {
     return [
@@ -79,13 +79,13 @@ function judgeInterface(link: HostFacts['interface']): Finding[] {
 }
 
 /** Whether the program that holds a port is Rackwright, such as `node rackwright.js`. */
-const isOurs = (program: string) => /(^|\s)rackwright(\.js)?$/.test(program);
+const isRackwright = (program: string) => /(^|\s)rackwright(\.js)?$/.test(program);
 
-function judgePort({ protocol, port, service, holder: owner }: HostPort): Finding {
+function evaluatePort({ protocol, port, service, holder: owner }: HostPort): Finding {
   const id = `boot/port-${service}` as const;
   if (owner === undefined) return { id, verdict: 'pass', says: `${protocol} port ${port} is free for ${service}` };
   const holder = `${owner.program} (pid ${owner.pid})`;
-  if (isOurs(owner.program))
+  if (isRackwright(owner.program))
     return { id, verdict: 'pass', says: `${protocol} port ${port} is in use by Rackwright (${holder})` };
   if (owner.program === 'systemd') {
     const says = `${protocol} port ${port} is in use by a systemd socket unit`;
@@ -105,7 +105,7 @@ function judgePort({ protocol, port, service, holder: owner }: HostPort): Findin
   };
 }
 
-function judgeFirewall({ firewall, ports }: HostFacts): Finding {
+function evaluateFirewall({ firewall, ports }: HostFacts): Finding {
   const id = 'boot/firewall';
   if (firewall === undefined) {
     return {
@@ -130,17 +130,17 @@ function judgeFirewall({ firewall, ports }: HostFacts): Finding {
   };
 }
 
-function judgeUki({ architecture, path, sizeBytes }: HostFacts['ukis'][number]): Finding {
+function evaluateUki({ architecture, path, sizeBytes }: HostFacts['ukis'][number]): Finding {
   const id = `boot/uki-${architecture}` as const;
   const remedy = `Put the Talos UKI for ${architecture} at that path (rackwright assets pull), or correct boot.uki.${architecture}.`;
   if (sizeBytes === undefined) return { id, verdict: 'fail', says: `${path} does not exist`, remedy };
-  if (sizeBytes < smallestUkiBytes) {
+  if (sizeBytes < minUkiBytes) {
     return { id, verdict: 'fail', says: `${path} is too small for a Talos UKI (${plural(sizeBytes, 'byte')})`, remedy };
   }
   return { id, verdict: 'pass', says: `${path} is ${Math.round(sizeBytes / mebibyte)} MiB` };
 }
 
-function judgeCache({ wanted, missing }: NonNullable<HostFacts['cache']>): Finding {
+function evaluateCache({ wanted, missing }: NonNullable<HostFacts['cache']>): Finding {
   const id = 'boot/cache';
   if (missing.length === 0) return { id, verdict: 'pass', says: `${wanted}/${wanted} pinned assets are cached` };
   return {
@@ -155,7 +155,7 @@ function judgeCache({ wanted, missing }: NonNullable<HostFacts['cache']>): Findi
  * The machines' firmware is unknown here. A missing iPXE that the rack file requires fails; one that only BIOS machines
  * would need is a warning.
  */
-function judgeLoaders({ found, architectures, isWanted }: NonNullable<HostFacts['loaders']>): Finding {
+function evaluateLoaders({ found, architectures, isWanted }: NonNullable<HostFacts['loaders']>): Finding {
   const id = 'boot/ipxe';
   const there = found.map(({ name }) => name);
   const missingFor = (firmware: 'bios' | 'uefi') =>
@@ -178,7 +178,7 @@ function judgeLoaders({ found, architectures, isWanted }: NonNullable<HostFacts[
   return { id, verdict: 'pass', says: `iPXE is available: ${list.join(', ')}` };
 }
 
-function judgeFactory({ origin, isNeeded, why }: NonNullable<HostFacts['factory']>): Finding {
+function evaluateFactory({ origin, isNeeded, why }: NonNullable<HostFacts['factory']>): Finding {
   const id = 'boot/factory';
   if (!isNeeded) return { id, verdict: 'pass', says: `${origin} was not contacted: all boot assets are cached` };
   if (why === undefined)
@@ -192,11 +192,11 @@ function judgeFactory({ origin, isNeeded, why }: NonNullable<HostFacts['factory'
   };
 }
 
-function judgeSpace(freeBytes: number | undefined): Finding {
+function evaluateDiskSpace(freeBytes: number | undefined): Finding {
   const id = 'boot/disk-space';
   if (freeBytes === undefined) return { id, verdict: 'unknown', says: 'Cannot determine the free disk space' };
   const says = `${Math.round(freeBytes / mebibyte)} MiB free for the journal and boot files`;
-  if (freeBytes >= wantedFreeBytes) return { id, verdict: 'pass', says };
+  if (freeBytes >= minFreeBytes) return { id, verdict: 'pass', says };
   return {
     id,
     verdict: 'fail',
@@ -205,7 +205,7 @@ function judgeSpace(freeBytes: number | undefined): Finding {
   };
 }
 
-function judgeClock({ now, isClockSynchronized }: HostFacts): Finding {
+function evaluateClock({ now, isClockSynchronized }: HostFacts): Finding {
   const id = 'boot/clock';
   const says = `The host clock reads ${now.toISOString().slice(0, 19)}Z`;
   const remedy = 'Synchronize the clock with NTP. Machines reject certificates that are not yet valid.';

@@ -24,8 +24,8 @@ export function parseNft(text: string): Firewall | undefined {
   }
   const parsed = ruleset.safeParse(json);
   if (!parsed.success) return undefined;
-  const rules = parsed.data.nftables.flatMap(({ rule }) => keep(chainRule, rule));
-  const inputs = parsed.data.nftables.flatMap(({ chain }) => keep(inputChain, chain));
+  const rules = parsed.data.nftables.flatMap(({ rule }) => parseOrSkip(chainRule, rule));
+  const inputs = parsed.data.nftables.flatMap(({ chain }) => parseOrSkip(inputChain, chain));
   const rulesOf = ({ table, name }: z.output<typeof inputChain>) =>
     rules.filter((rule) => rule.table === table && rule.chain === name);
   // A final unconditional drop rule has the same effect as a drop policy.
@@ -35,14 +35,14 @@ export function parseNft(text: string): Firewall | undefined {
       rulesOf(chain).some(({ expr }) => expr.length === 1 && verdictOf.safeParse(expr[0]).success),
   );
   // Search all rules for ports, because input chains jump to other chains.
-  const named = rules.flatMap(({ expr }) => expr.flatMap((one) => keep(portMatch, one)));
+  const named = rules.flatMap(({ expr }) => expr.flatMap((one) => parseOrSkip(portMatch, one)));
   return {
     dropping: dropping.map(({ table, name }) => `${table} ${name}`),
     namedPorts: [...new Set(named.flatMap(({ match }) => portsIn(match.right)))],
   };
 }
 
-const keep = <T>(schema: z.ZodType<T>, value: unknown): T[] => {
+const parseOrSkip = <T>(schema: z.ZodType<T>, value: unknown): T[] => {
   const parsed = schema.safeParse(value);
   return parsed.success ? [parsed.data] : [];
 };

@@ -17,13 +17,13 @@ export interface ConfigOffer {
   readonly validFor: Millis;
 }
 
-export interface ConfigAsk {
+export interface ConfigRequestDeps {
   readonly emit: Emit;
   /** Returns a machine's current address. */
   readonly addressOf: (mac: MacAddress) => string | undefined;
 }
 
-interface Held extends ConfigOffer {
+interface PendingConfig extends ConfigOffer {
   readonly until: Millis;
   isLeaving: boolean;
 }
@@ -37,7 +37,7 @@ interface Held extends ConfigOffer {
  * not be offered here.
  */
 export class ConfigUrls {
-  readonly #held = new Map<string, Held>();
+  readonly #held = new Map<string, PendingConfig>();
   readonly #random: Random;
   readonly #clock: Pick<Clock, 'monotonic'>;
 
@@ -50,7 +50,7 @@ export class ConfigUrls {
   offer(offer: ConfigOffer): string {
     const now = this.#clock.monotonic();
     for (const [path, held] of this.#held) {
-      if (held.until <= now || (isSameAsker(held, offer) && !held.isLeaving)) this.#held.delete(path);
+      if (held.until <= now || (isSameClient(held, offer) && !held.isLeaving)) this.#held.delete(path);
     }
     const path = `${folder}${Buffer.from(this.#random.bytes(secretBytes)).toString('base64url')}`;
     this.#held.set(path, { ...offer, until: (now + offer.validFor) as Millis, isLeaving: false });
@@ -58,7 +58,7 @@ export class ConfigUrls {
   }
 
   /** Handles a request under `/config/`. Returns `undefined` for other paths. */
-  answer(request: HttpRequest, { emit, addressOf }: ConfigAsk): HttpResponse | undefined {
+  answer(request: HttpRequest, { emit, addressOf }: ConfigRequestDeps): HttpResponse | undefined {
     if (!request.path.startsWith(folder)) return undefined;
     const held = this.#held.get(request.path);
     const refuse = (reason: string): HttpResponse => {
@@ -104,4 +104,4 @@ export class ConfigUrls {
   }
 }
 
-const isSameAsker = (one: ConfigOffer, other: ConfigOffer): boolean => one.mac === other.mac && one.to === other.to;
+const isSameClient = (one: ConfigOffer, other: ConfigOffer): boolean => one.mac === other.mac && one.to === other.to;

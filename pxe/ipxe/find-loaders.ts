@@ -38,13 +38,13 @@ export async function findLoaders(files: Pick<Files, 'open'>, directory?: string
   const directories = directory === undefined ? loaderDirectories : [directory, ...loaderDirectories];
   const found: FoundLoader[] = [];
   for (const name of loaderNames()) {
-    const loader = await firstOf(files, name, directories);
+    const loader = await findLoader(files, name, directories);
     if (loader !== undefined) found.push(loader);
   }
   return found;
 }
 
-async function firstOf(
+async function findLoader(
   files: Pick<Files, 'open'>,
   name: string,
   directories: readonly string[],
@@ -55,7 +55,7 @@ async function firstOf(
       const file = await files.open(path);
       if (file === undefined) continue;
       try {
-        return await lookInto(file, { name, path });
+        return await inspectLoader(file, { name, path });
       } finally {
         await file.close();
       }
@@ -64,7 +64,7 @@ async function firstOf(
   return undefined;
 }
 
-async function lookInto(file: ReadableFile, at: { name: string; path: string }): Promise<FoundLoader> {
+async function inspectLoader(file: ReadableFile, at: { name: string; path: string }): Promise<FoundLoader> {
   const bytes = await file.read(0, Math.min(file.sizeBytes, limitBytes));
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
   const version = /\0(\d+\.\d+\.\d+[+\w.() -]{0,60})\0/.exec(text)?.[1];

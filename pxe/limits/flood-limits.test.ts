@@ -6,21 +6,27 @@ import { seconds } from '../../core/values/millis.ts';
 import { httpClient } from '../decision/request.fixture.ts';
 import { FakeClock } from '../fake-world.fixture.ts';
 import { ovmfHttpDiscover } from '../ovmf-requests.fixture.ts';
-import { createFloodGate, defaultFloodLimits, type IsNamed, noteFew, tellFewDrops } from './flood-limits.ts';
+import {
+  createBootRateLimiter,
+  defaultRateLimits,
+  type IsKnownMachine,
+  limitDropEvents,
+  limitMachineEvents,
+} from './flood-limits.ts';
 
 const from = { address: '10.0.0.9', port: 68 };
 const limits = {
-  ...defaultFloodLimits,
-  dhcpOfOneMachine: { burst: 2, perSecond: 1 },
-  dhcpOfPort: { burst: 5, perSecond: 1 },
-  tftpOfOneAddress: { burst: 2, perSecond: 1 },
-  dropsTold: { burst: 2, perSecond: 1 },
+  ...defaultRateLimits,
+  dhcpPerMachine: { burst: 2, perSecond: 1 },
+  dhcpPerPort: { burst: 5, perSecond: 1 },
+  tftpPerAddress: { burst: 2, perSecond: 1 },
+  dropEvents: { burst: 2, perSecond: 1 },
 };
 
 function setUp() {
   const clock = new FakeClock();
   const events: Event[] = [];
-  const gate = createFloodGate(limits, clock, (event) => events.push(event));
+  const gate = createBootRateLimiter(limits, clock, (event) => events.push(event));
   const dhcp = (machine: number) => gate.dhcp(new Uint8Array(300).fill(machine, 28, 34), from);
   return { clock, events, gate, dhcp };
 }
@@ -41,11 +47,11 @@ describe('the rate limiter', () => {
     const { mac, uuid } = httpClient;
     const withoutPort = {
       ...limits,
-      dhcpOfStrangers: { burst: 3, perSecond: 1 },
-      dhcpOfOneMachine: { burst: 9, perSecond: 1 },
+      dhcpUnknownMachines: { burst: 3, perSecond: 1 },
+      dhcpPerMachine: { burst: 9, perSecond: 1 },
     };
-    const heard = (isNamed: IsNamed) => {
-      const gate = createFloodGate(withoutPort, clock, () => undefined, isNamed);
+    const heard = (isNamed: IsKnownMachine) => {
+      const gate = createBootRateLimiter(withoutPort, clock, () => undefined, isNamed);
       for (let machine = 1; machine < 9; machine += 1) gate.dhcp(new Uint8Array(300).fill(machine, 28, 34), from);
       return gate.dhcp(ovmfHttpDiscover, from);
     };
@@ -59,9 +65,9 @@ describe('the rate limiter', () => {
   it('still admits a known machine whose limit was used up by spoofed packets', () => {
     const { clock } = setUp();
     const { mac, uuid } = httpClient;
-    const heard = (isNamed: IsNamed) => {
-      const gate = createFloodGate(
-        { ...limits, dhcpOfPort: { burst: 50, perSecond: 1 } },
+    const heard = (isNamed: IsKnownMachine) => {
+      const gate = createBootRateLimiter(
+        { ...limits, dhcpPerPort: { burst: 50, perSecond: 1 } },
         clock,
         () => undefined,
         isNamed,
@@ -97,7 +103,7 @@ describe('the rate limiter', () => {
   });
 
   it('lets a whole rack power on at once with the default limits', () => {
-    const gate = createFloodGate(defaultFloodLimits, new FakeClock(), () => undefined);
+    const gate = createBootRateLimiter(defaultRateLimits, new FakeClock(), () => undefined);
     const discovers = Array.from({ length: 4000 }, (_, machine) => {
       const datagram = new Uint8Array(300);
       new DataView(datagram.buffer).setUint32(30, machine);
@@ -107,13 +113,13 @@ describe('the rate limiter', () => {
   });
 });
 
-describe('noteFew', () => {
+describe('limitMachineEvents', () => {
   it('rate-limits facts and events per machine', async () => {
     const clock = new FakeClock();
     const [events, facts]: [Event[], Fact[]] = [[], []];
-    const { emit, observe } = noteFew(
+    const { emit, observe } = limitMachineEvents(
       { emit: (event) => events.push(event), observe: (fact) => facts.push(fact) },
-      limits.dhcpOfOneMachine,
+      limits.dhcpPerMachine,
       clock,
     );
     const other = '02:00:00:00:00:09' as MacAddress;
@@ -129,11 +135,11 @@ describe('noteFew', () => {
   });
 });
 
-describe('tellFewDrops', () => {
+describe('limitDropEvents', () => {
   it('rate-limits drop events, counts the suppressed ones and passes other events', async () => {
     const clock = new FakeClock();
     const events: Event[] = [];
-    const emit = tellFewDrops((event) => events.push(event), limits.dropsTold, clock);
+    const emit = limitDropEvents((event) => events.push(event), limits.dropEvents, clock);
     const drop: Event = { type: 'packet.dropped', from: '10.0.0.9', reason: 'a flood' };
     for (let count = 0; count < 10; count += 1) emit(drop);
     emit({ type: 'file.written', path: 'x', what: 'y' });

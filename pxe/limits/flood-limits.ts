@@ -6,31 +6,31 @@ import { uuidOf } from '../decision/identify-client.ts';
 import { decodeDhcp } from '../dhcp/decode-dhcp.ts';
 import { type Rate, TokenBucket, TokenBuckets } from './token-buckets.ts';
 
-export interface FloodLimits {
+export interface RateLimits {
   /** DHCP datagrams per MAC address. Two-step firmware sends four in its first second. */
-  readonly dhcpOfOneMachine: Rate;
+  readonly dhcpPerMachine: Rate;
   /** DHCP datagrams from all unknown machines together. Sized for the first discovery of a whole datacenter hall. */
-  readonly dhcpOfStrangers: Rate;
+  readonly dhcpUnknownMachines: Rate;
   /** DHCP datagrams per port. A rack that powers on sends thousands at once. */
-  readonly dhcpOfPort: Rate;
+  readonly dhcpPerPort: Rate;
   /** Datagrams to the TFTP port, per source address. */
-  readonly tftpOfOneAddress: Rate;
-  readonly tftpOfPort: Rate;
+  readonly tftpPerAddress: Rate;
+  readonly tftpPerPort: Rate;
   /** Events about dropped packets. */
-  readonly dropsTold: Rate;
+  readonly dropEvents: Rate;
 }
 
-export const defaultFloodLimits: FloodLimits = {
-  dhcpOfOneMachine: { burst: 16, perSecond: 4 },
-  dhcpOfStrangers: { burst: 4096, perSecond: 128 },
-  dhcpOfPort: { burst: 16_384, perSecond: 8192 },
-  tftpOfOneAddress: { burst: 64, perSecond: 16 },
-  tftpOfPort: { burst: 8192, perSecond: 2048 },
-  dropsTold: { burst: 32, perSecond: 2 },
+export const defaultRateLimits: RateLimits = {
+  dhcpPerMachine: { burst: 16, perSecond: 4 },
+  dhcpUnknownMachines: { burst: 4096, perSecond: 128 },
+  dhcpPerPort: { burst: 16_384, perSecond: 8192 },
+  tftpPerAddress: { burst: 64, perSecond: 16 },
+  tftpPerPort: { burst: 8192, perSecond: 2048 },
+  dropEvents: { burst: 32, perSecond: 2 },
 };
 
 /** Whether a machine is in the rack file, by MAC address or, failing that, by UUID. */
-export type IsNamed = (mac: MacAddress, uuid?: string) => boolean;
+export type IsKnownMachine = (mac: MacAddress, uuid?: string) => boolean;
 
 /** Offset of chaddr in a DHCP message (RFC 2131 section 2). */
 const chaddrAt = 28;
@@ -39,7 +39,7 @@ const chaddrAt = 28;
  * Rate-limits incoming datagrams; each admitted one uses a token. All drops of one flood have the same reason, so it is
  * shown once.
  */
-export interface FloodGate {
+export interface BootRateLimiter {
   dhcp(datagram: Uint8Array, from: Endpoint): boolean;
   tftp(from: Endpoint): boolean;
 }
@@ -48,17 +48,17 @@ export interface FloodGate {
  * Known machines are not throttled by unknown ones, nor by spoofing of their MAC address while the port limit holds.
  * Without `isNamed`, no machine counts as unknown.
  */
-export function createFloodGate(
-  limits: FloodLimits,
+export function createBootRateLimiter(
+  limits: RateLimits,
   clock: Pick<Clock, 'monotonic'>,
   emit: Emit,
-  isNamed?: IsNamed,
-): FloodGate {
-  const machines = new TokenBuckets<number>(limits.dhcpOfOneMachine);
-  const addresses = new TokenBuckets<string>(limits.tftpOfOneAddress);
-  const strangers = new TokenBucket(limits.dhcpOfStrangers, clock.monotonic());
-  const dhcpPort = new TokenBucket(limits.dhcpOfPort, clock.monotonic());
-  const tftpPort = new TokenBucket(limits.tftpOfPort, clock.monotonic());
+  isNamed?: IsKnownMachine,
+): BootRateLimiter {
+  const machines = new TokenBuckets<number>(limits.dhcpPerMachine);
+  const addresses = new TokenBuckets<string>(limits.tftpPerAddress);
+  const unknownMachines = new TokenBucket(limits.dhcpUnknownMachines, clock.monotonic());
+  const dhcpPort = new TokenBucket(limits.dhcpPerPort, clock.monotonic());
+  const tftpPort = new TokenBucket(limits.tftpPerPort, clock.monotonic());
   const drop = (from: Endpoint, reason: string) => {
     emit({ type: 'packet.dropped', from: from.address, reason });
     return false;
@@ -69,7 +69,7 @@ export function createFloodGate(
       const mac = macIn(datagram);
       const hasOwn = machines.take(numberOf(datagram), now);
       if (hasOwn && isNamed?.(mac)) return true;
-      const isAdmitted = hasOwn && (isNamed === undefined || strangers.take(now));
+      const isAdmitted = hasOwn && (isNamed === undefined || unknownMachines.take(now));
       // Spoofed packets can use up a known machine's tokens. Packets with its identity then share the port's limit.
       if (isAdmitted || isNamed?.(mac) || isNamed?.(mac, uuidIn(datagram))) {
         return dhcpPort.take(now) || drop(from, 'DHCP rate limit exceeded on this port');
@@ -103,25 +103,25 @@ function numberOf(datagram: Uint8Array): number {
  * Limits the facts and events per machine to its DHCP rate. Requests beyond that are still answered, because they may
  * be caused by spoofing, but are not reported.
  */
-export function noteFew(
+export function limitMachineEvents(
   { emit, observe }: { readonly emit: Emit; readonly observe: (fact: Fact) => void },
   rate: Rate,
   clock: Pick<Clock, 'monotonic'>,
 ): { readonly emit: Emit; readonly observe: (fact: Fact) => void } {
   const noted = new TokenBuckets<string>(rate);
-  const isNews = (kind: string, mac: string) => noted.take(`${mac} ${kind}`, clock.monotonic());
+  const isWithinLimit = (kind: string, mac: string) => noted.take(`${mac} ${kind}`, clock.monotonic());
   return {
     emit: (event) => {
-      if (!('mac' in event) || isNews(event.type, event.mac)) emit(event);
+      if (!('mac' in event) || isWithinLimit(event.type, event.mac)) emit(event);
     },
     observe: (fact) => {
-      if (!('mac' in fact) || isNews(fact.kind, fact.mac)) observe(fact);
+      if (!('mac' in fact) || isWithinLimit(fact.kind, fact.mac)) observe(fact);
     },
   };
 }
 
 /** Wraps `emit` to limit drop events to `rate`. Each emitted one counts those suppressed before it. */
-export function tellFewDrops(emit: Emit, rate: Rate, clock: Pick<Clock, 'monotonic'>): Emit {
+export function limitDropEvents(emit: Emit, rate: Rate, clock: Pick<Clock, 'monotonic'>): Emit {
   const bucket = new TokenBucket(rate, clock.monotonic());
   let untold = 0;
   return (event) => {

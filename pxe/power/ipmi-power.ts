@@ -3,7 +3,7 @@ import { seconds } from '../../core/values/millis.ts';
 import type { MachinePower, PowerLogin } from './machine-power.ts';
 import { ipmitoolMissing, powerRefused } from './power-faults.ts';
 
-export interface IpmiPlace {
+export interface IpmiTarget {
   readonly address: string;
   readonly port: number;
   readonly login: PowerLogin;
@@ -11,20 +11,20 @@ export interface IpmiPlace {
   readonly by: string;
 }
 
-const patience = seconds(30);
+const commandTimeout = seconds(30);
 
 /** Builds an ipmitool command. The password is passed in the environment, where other users cannot see it. */
-export const ipmitoolCall = ({ address, port, login }: IpmiPlace, args: readonly string[]) => ({
+export const ipmitoolCall = ({ address, port, login }: IpmiTarget, args: readonly string[]) => ({
   argv: ['ipmitool', '-I', 'lanplus', '-H', address, '-p', String(port), '-U', login.user, '-E', ...args],
   env: { IPMI_PASSWORD: login.password },
 });
 
 /** Controls a machine's power over IPMI 2.0, using ipmitool. */
-export function ipmiPower(place: IpmiPlace, runProgram: RunProgram): MachinePower {
-  const { by } = place;
+export function ipmiPower(target: IpmiTarget, runProgram: RunProgram): MachinePower {
+  const { by } = target;
   const run = async (args: readonly string[], what: string, signal: AbortSignal): Promise<string> => {
-    const inTime = AbortSignal.any([signal, AbortSignal.timeout(patience)]);
-    const { exitCode, output } = await runProgram(ipmitoolCall(place, args), inTime);
+    const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(commandTimeout)]);
+    const { exitCode, output } = await runProgram(ipmitoolCall(target, args), combinedSignal);
     if (exitCode === undefined && output.includes('ENOENT')) throw ipmitoolMissing({ by });
     // ipmitool exits with 0 even if the BMC rejects a boot override, so check its output too.
     const failure = output.split('\n').findLast((line) => /^Error|failed/.test(line));
@@ -34,23 +34,23 @@ export function ipmiPower(place: IpmiPlace, runProgram: RunProgram): MachinePowe
       : (failure ?? (exitCode === undefined ? 'timed out' : `exit code ${exitCode}`));
     throw powerRefused({ by, what, why });
   };
-  const order = async (args: readonly string[], what: string, signal: AbortSignal) => {
+  const execute = async (args: readonly string[], what: string, signal: AbortSignal) => {
     await run(args, what, signal);
   };
   return {
     by,
     async status(signal) {
       const what = 'report the power state';
-      const said = await run(['chassis', 'power', 'status'], what, signal);
-      const [, state] = /Chassis Power is (on|off)/i.exec(said) ?? [];
-      if (state === undefined) throw powerRefused({ by, what, why: said.trim() });
+      const statusOutput = await run(['chassis', 'power', 'status'], what, signal);
+      const [, state] = /Chassis Power is (on|off)/i.exec(statusOutput) ?? [];
+      if (state === undefined) throw powerRefused({ by, what, why: statusOutput.trim() });
       return state.toLowerCase() === 'on' ? 'on' : 'off';
     },
-    on: (signal) => order(['chassis', 'power', 'on'], 'power on the machine', signal),
+    on: (signal) => execute(['chassis', 'power', 'on'], 'power on the machine', signal),
     off: (how, signal) =>
-      order(['chassis', 'power', how === 'gently' ? 'soft' : 'off'], 'power off the machine', signal),
-    identify: (isOn, signal) => order(['chassis', 'identify', isOn ? 'force' : '0'], 'set the identify LED', signal),
+      execute(['chassis', 'power', how === 'gently' ? 'soft' : 'off'], 'power off the machine', signal),
+    identify: (isOn, signal) => execute(['chassis', 'identify', isOn ? 'force' : '0'], 'set the identify LED', signal),
     bootFromNetworkOnce: (signal) =>
-      order(['chassis', 'bootdev', 'pxe', 'options=efiboot'], 'set a one-time network boot', signal),
+      execute(['chassis', 'bootdev', 'pxe', 'options=efiboot'], 'set a one-time network boot', signal),
   };
 }

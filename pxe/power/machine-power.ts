@@ -15,7 +15,7 @@ export interface MachinePower {
   /** Names the power driver in messages: `Redfish at 10.0.1.11`. */
   readonly by: string;
   /** The driver can only power on, without confirmation. Other calls reject with `pxe/power-cannot`. */
-  readonly isBlind?: true;
+  readonly isWakeOnly?: true;
   status(signal: AbortSignal): Promise<PowerState>;
   on(signal: AbortSignal): Promise<void>;
   /** `gently` requests an OS shutdown, which may be slow or ignored. `hard` cuts the power. */

@@ -25,7 +25,7 @@ export const loginRefused = defineFault<{ by: string }>('pxe/power-login-refused
     'Set the correct credentials with rackwright power login. Some BMCs lock the account after repeated failures.',
 });
 
-export const powerCannot = defineFault<{ by: string; what: string }>('pxe/power-cannot', {
+export const powerUnsupported = defineFault<{ by: string; what: string }>('pxe/power-cannot', {
   kind: 'operator',
   exitCode: 3,
   title: ({ by, what }) => `${by} cannot ${what}`,
@@ -33,7 +33,7 @@ export const powerCannot = defineFault<{ by: string; what: string }>('pxe/power-
   remedy: () => 'Do it manually, or configure bmc or power.program for the machine in the rack file.',
 });
 
-export const systemUnclear = defineFault<{ by: string; uuid: string | undefined; uuids: readonly string[] }>(
+export const systemAmbiguous = defineFault<{ by: string; uuid: string | undefined; uuids: readonly string[] }>(
   'pxe/power-system-unclear',
   {
     kind: 'operator',

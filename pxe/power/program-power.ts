@@ -2,9 +2,9 @@ import { dirname } from 'node:path';
 import type { RunProgram } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
 import type { MachinePower, PowerState } from './machine-power.ts';
-import { powerCannot, powerRefused } from './power-faults.ts';
+import { powerRefused, powerUnsupported } from './power-faults.ts';
 
-const patience = seconds(60);
+const commandTimeout = seconds(60);
 /** The exit code for an unsupported action: EX_UNAVAILABLE in `sysexits.h`. */
 const unavailable = 69;
 
@@ -17,32 +17,32 @@ export function programPower(
   runProgram: RunProgram,
 ): MachinePower {
   const by = program;
-  const run = async (word: string, what: string, signal: AbortSignal): Promise<string> => {
-    const late = AbortSignal.any([signal, AbortSignal.timeout(patience)]);
-    const call = { argv: [program, word, machine], directory: dirname(program), input: '' };
-    const { exitCode, output } = await runProgram(call, late);
-    if (exitCode === unavailable) throw powerCannot({ by, what });
-    const said = output.trim().slice(0, 300);
-    if (exitCode !== 0) throw powerRefused({ by, what, why: `exit code ${exitCode ?? 'none'}, ${said}` });
-    return said;
+  const run = async (action: string, what: string, signal: AbortSignal): Promise<string> => {
+    const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(commandTimeout)]);
+    const call = { argv: [program, action, machine], directory: dirname(program), input: '' };
+    const { exitCode, output } = await runProgram(call, combinedSignal);
+    if (exitCode === unavailable) throw powerUnsupported({ by, what });
+    const printed = output.trim().slice(0, 300);
+    if (exitCode !== 0) throw powerRefused({ by, what, why: `exit code ${exitCode ?? 'none'}, ${printed}` });
+    return printed;
   };
-  const order = async (word: string, what: string, signal: AbortSignal) => {
-    await run(word, what, signal);
+  const execute = async (action: string, what: string, signal: AbortSignal) => {
+    await run(action, what, signal);
   };
   return {
     by,
     async status(signal) {
       const what = 'report the power state';
       // Use the last line; earlier ones may be warnings.
-      const said = (await run('status', what, signal)).split('\n').at(-1) ?? '';
-      if (!isState(said))
-        throw powerRefused({ by, what, why: `it printed "${said.slice(0, 60)}" instead of on or off` });
-      return said;
+      const printed = (await run('status', what, signal)).split('\n').at(-1) ?? '';
+      if (!isState(printed))
+        throw powerRefused({ by, what, why: `it printed "${printed.slice(0, 60)}" instead of on or off` });
+      return printed;
     },
-    on: (signal) => order('on', 'power on the machine', signal),
-    off: (_how, signal) => order('off', 'power off the machine', signal),
-    identify: (isOn, signal) => order(isOn ? 'identify' : 'identify-off', 'set the identify LED', signal),
-    bootFromNetworkOnce: (signal) => order('network-boot', 'set a one-time network boot', signal),
+    on: (signal) => execute('on', 'power on the machine', signal),
+    off: (_how, signal) => execute('off', 'power off the machine', signal),
+    identify: (isOn, signal) => execute(isOn ? 'identify' : 'identify-off', 'set the identify LED', signal),
+    bootFromNetworkOnce: (signal) => execute('network-boot', 'set a one-time network boot', signal),
   };
 }
 

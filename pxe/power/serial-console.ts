@@ -1,5 +1,5 @@
 import type { RunProgram } from '../../core/ports.ts';
-import { type IpmiPlace, ipmitoolCall } from './ipmi-power.ts';
+import { type IpmiTarget, ipmitoolCall } from './ipmi-power.ts';
 import type { FollowConsole } from './machine-power.ts';
 import { powerRefused } from './power-faults.ts';
 
@@ -8,7 +8,7 @@ import { powerRefused } from './power-faults.ts';
  * compares the certificate fingerprint manually.
  */
 export const ipmiConsole =
-  (place: IpmiPlace, runProgram: RunProgram): FollowConsole =>
+  (place: IpmiTarget, runProgram: RunProgram): FollowConsole =>
   async (onText, signal) => {
     const { output } = await runProgram({ ...ipmitoolCall(place, ['sol', 'activate']), onOutput: onText }, signal);
     const why = output.trim().split('\n').at(-1) ?? '';

@@ -1,7 +1,7 @@
 import type { Network } from '../../core/ports.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import type { MachinePower } from './machine-power.ts';
-import { powerCannot } from './power-faults.ts';
+import { powerUnsupported } from './power-faults.ts';
 
 export interface WakeOnLan {
   readonly mac: MacAddress;
@@ -19,10 +19,10 @@ export const magicPacket = (mac: MacAddress): Uint8Array =>
 /** Powers a machine on with Wake-on-LAN, which gives no confirmation. */
 export function wakeOnLan({ mac, from, broadcast }: WakeOnLan, { openUdp }: Pick<Network, 'openUdp'>): MachinePower {
   const by = 'Wake-on-LAN';
-  const cannot = (what: string) => async () => Promise.reject(powerCannot({ by, what }));
+  const cannot = (what: string) => async () => Promise.reject(powerUnsupported({ by, what }));
   return {
     by,
-    isBlind: true,
+    isWakeOnly: true,
     async on() {
       const socket = await openUdp({ address: from, port: 0, broadcast: true, onMessage: () => undefined });
       socket.send(magicPacket(mac), { address: broadcast, port: discardPort });

@@ -1,5 +1,5 @@
 import { clientArchitecture } from '../decision/client-architecture.ts';
-import { type BootOffers, type BootThrough, decideBoot } from '../decision/decide-boot.ts';
+import { type AvailableBootFiles, type BootMethod, decideBoot } from '../decision/decide-boot.ts';
 import { identifyClient } from '../decision/identify-client.ts';
 import { dhcpMessage, dhcpOption } from '../dhcp/dhcp-option.ts';
 import { bootRequest, type DhcpPacket, noAddress } from '../dhcp/dhcp-packet.ts';
@@ -33,7 +33,11 @@ const highestArchitecture = 41;
  * Computes Rackwright's own reply for every possible kind of client, and groups clients with equal replies into
  * classes.
  */
-export function bootClasses(offers: BootOffers, serverAddress: string, through?: BootThrough): readonly BootClass[] {
+export function bootClasses(
+  offers: AvailableBootFiles,
+  serverAddress: string,
+  through?: BootMethod,
+): readonly BootClass[] {
   const classes = new Map<string, Omit<BootClass, 'name' | 'title'>>();
   for (let architecture = 0; architecture <= highestArchitecture; architecture += 1) {
     for (const isIpxe of [false, true]) {
@@ -49,7 +53,7 @@ export function bootClasses(offers: BootOffers, serverAddress: string, through?:
           nextServer: reply.siaddr,
           serverName: reply.sname,
           fileName: reply.file,
-          options: toldOptions.flatMap((code) => {
+          options: bootOptionCodes.flatMap((code) => {
             const value = reply.options.get(code);
             return value === undefined ? [] : [[code, value] as const];
           }),
@@ -65,11 +69,11 @@ export function bootClasses(offers: BootOffers, serverAddress: string, through?:
 }
 
 /** Option 175 is omitted: it only matters when two servers respond. */
-const toldOptions = [dhcpOption.vendorClass, dhcpOption.vendorSpecific, dhcpOption.bootFileName];
+const bootOptionCodes = [dhcpOption.vendorClass, dhcpOption.vendorSpecific, dhcpOption.bootFileName];
 
 function replyFor(
   request: DhcpPacket,
-  of: { readonly offers: BootOffers; readonly serverAddress: string; readonly through: BootThrough | undefined },
+  of: { readonly offers: AvailableBootFiles; readonly serverAddress: string; readonly through: BootMethod | undefined },
 ): DhcpPacket | undefined {
   const { offers, serverAddress, through } = of;
   const identified = identifyClient(request, 'dhcp');
@@ -79,12 +83,12 @@ function replyFor(
 }
 
 /** Builds a DISCOVER with all fields that affect the reply. */
-export function discoverOf(asker: {
+export function discoverOf(client: {
   readonly architecture: number;
   readonly isIpxe: boolean;
   readonly vendorClass: 'PXEClient' | 'HTTPClient';
 }): DhcpPacket {
-  const type = String(asker.architecture).padStart(5, '0');
+  const type = String(client.architecture).padStart(5, '0');
   return {
     op: bootRequest,
     htype: 1,
@@ -96,16 +100,16 @@ export function discoverOf(asker: {
     yiaddr: noAddress,
     siaddr: noAddress,
     giaddr: noAddress,
-    chaddr: Uint8Array.of(2, 0, 0, 0, asker.isIpxe ? 1 : 0, asker.architecture),
+    chaddr: Uint8Array.of(2, 0, 0, 0, client.isIpxe ? 1 : 0, client.architecture),
     sname: '',
     file: '',
     options: new Map([
       encodedOption('messageType', dhcpMessage.discover),
       encodedOption('maximumMessageSize', 1472),
       encodedOption('parameterRequestList', Uint8Array.of(1, 3, 6, 43, 54, 60, 66, 67, 97)),
-      ...(asker.isIpxe ? [encodedOption('userClass', bytesOfText('iPXE'))] : []),
-      encodedOption('clientArchitecture', [asker.architecture]),
-      encodedOption('vendorClass', `${asker.vendorClass}:Arch:${type}:UNDI:003016`),
+      ...(client.isIpxe ? [encodedOption('userClass', bytesOfText('iPXE'))] : []),
+      encodedOption('clientArchitecture', [client.architecture]),
+      encodedOption('vendorClass', `${client.vendorClass}:Arch:${type}:UNDI:003016`),
     ]),
   };
 }

@@ -1,4 +1,4 @@
-import type { BootOffers, BootThrough } from '../decision/decide-boot.ts';
+import type { AvailableBootFiles, BootMethod } from '../decision/decide-boot.ts';
 import { type BootClass, bootClasses } from './boot-class.ts';
 import type { DhcpServerKind } from './dhcp-server-kinds.ts';
 import { printDnsmasq } from './print-dnsmasq.ts';
@@ -18,9 +18,9 @@ const printers = {
 /** Renders the configuration that makes an external DHCP server offer Rackwright's boot files. */
 export function printDhcp(
   kind: DhcpServerKind,
-  offers: BootOffers,
+  offers: AvailableBootFiles,
   serverAddress: string,
-  through?: BootThrough,
+  through?: BootMethod,
 ): string {
   return printers[kind](bootClasses(offers, serverAddress, through));
 }

@@ -9,13 +9,13 @@ import { dhcpMessage, dhcpOption } from '../dhcp/dhcp-option.ts';
 import { bootRequest, type DhcpPacket, messageTypeOf, noAddress } from '../dhcp/dhcp-packet.ts';
 import { encodedOption, optionValue } from '../dhcp/option-table.ts';
 import type { DhcpServer } from '../dhcp-server/dhcp-server.ts';
-import { isDoctor } from '../doctor/asker.ts';
+import { isDoctorProbe } from '../doctor/asker.ts';
 import { seenAddress } from '../limits/seen-address.ts';
 import { bootFields, bootReply } from './boot-reply.ts';
 import { type BootFields, encodeReply } from './frame-reply.ts';
-import { everybody, replyDestination } from './reply-destination.ts';
+import { limitedBroadcast, replyDestination } from './reply-destination.ts';
 
-export interface DhcpAnswerOptions {
+export interface DhcpHandlerOptions {
   readonly serverAddress: string;
   readonly emit: Emit;
   readonly observe: (fact: Fact) => void;
@@ -27,7 +27,7 @@ export interface DhcpAnswerOptions {
   readonly isNear?: (address: string) => boolean;
 }
 
-export interface FullAnswerOptions extends DhcpAnswerOptions {
+export interface FullDhcpHandlerOptions extends DhcpHandlerOptions {
   readonly server: DhcpServer;
   /** Lease addresses only to boot clients. For networks whose DHCP server makes firmware ignore ProxyDHCP offers. */
   readonly onlyFirmware?: boolean;
@@ -41,10 +41,10 @@ export interface Reply {
 }
 
 /** A message with more hops than this is in a relay loop (RFC 1542 section 4.1.1). */
-const mostHops = 16;
+const maxHops = 16;
 
 /** A decoded request and what follows from it. */
-interface Question {
+interface DhcpRequest {
   readonly packet: DhcpPacket;
   readonly from: Endpoint;
   readonly service: DhcpService;
@@ -59,56 +59,56 @@ interface Question {
  * Handles one datagram in ProxyDHCP mode: decodes it, records facts, decides and encodes the reply. Returns `undefined`
  * if no reply is sent, as for a client that only requests an address.
  */
-export function answerDhcp(
+export function handleProxyDhcp(
   datagram: Uint8Array,
   from: Endpoint,
   service: DhcpService,
-  options: DhcpAnswerOptions,
+  options: DhcpHandlerOptions,
 ): Reply | undefined {
-  const question = ask(datagram, from, service, options);
-  if (question === undefined) return undefined;
-  if (question.address !== undefined) options.observe(question.address);
-  return tell(question, proxyAnswer(question, options), options);
+  const request = parseRequest(datagram, from, service, options);
+  if (request === undefined) return undefined;
+  if (request.address !== undefined) options.observe(request.address);
+  return finishReply(request, proxyReply(request, options), options);
 }
 
 /**
  * Handles one datagram as the network's DHCP server. Every client gets an address, and a boot client also gets its
  * file. A boot client that must not boot now gets no offer, as in proxy mode, but keeps any existing lease.
  */
-export async function answerFullDhcp(
+export async function handleFullDhcp(
   datagram: Uint8Array,
   from: Endpoint,
   service: DhcpService,
-  options: FullAnswerOptions,
+  options: FullDhcpHandlerOptions,
 ): Promise<Reply | undefined> {
-  const question = ask(datagram, from, service, options);
-  if (question === undefined) return undefined;
-  const answer = await fullAnswer(question, options);
+  const request = parseRequest(datagram, from, service, options);
+  if (request === undefined) return undefined;
+  const answer = await fullReply(request, options);
   // Do not record an address that was refused with a NAK; the request may be spoofed.
-  if (question.address !== undefined && answer?.isRefusal !== true) options.observe(question.address);
-  return tell(question, answer, options);
+  if (request.address !== undefined && answer?.isRefusal !== true) options.observe(request.address);
+  return finishReply(request, answer, options);
 }
 
 /**
  * Next to another server, handle only boot clients' DISCOVERs and messages that name this server. Anything else may
  * concern the other server's leases.
  */
-function isForUs({ packet, client }: Question, serverAddress: string): boolean {
+function isForThisServer({ packet, client }: DhcpRequest, serverAddress: string): boolean {
   const chosen = optionValue(packet.options, 'serverIdentifier');
   // EDK2 sends DECLINE and RELEASE without identifying itself as a boot client.
   if (chosen !== undefined) return chosen === serverAddress;
   return client !== undefined && messageTypeOf(packet) === dhcpMessage.discover;
 }
 
-async function fullAnswer(question: Question, options: FullAnswerOptions): Promise<Reply | undefined> {
-  if (question.service === 'proxyDhcp') return proxyAnswer(question, options);
-  const { from, service, packet, client, decision } = question;
-  if (options.onlyFirmware && !isForUs(question, options.serverAddress)) return undefined;
+async function fullReply(request: DhcpRequest, options: FullDhcpHandlerOptions): Promise<Reply | undefined> {
+  if (request.service === 'proxyDhcp') return proxyReply(request, options);
+  const { from, service, packet, client, decision } = request;
+  if (options.onlyFirmware && !isForThisServer(request, options.serverAddress)) return undefined;
   // Use a proxy reply for iPXE, which accepts the first address offered (always the other server's) and a file from any
   // server. Also use one behind a relay, where there is no pool and the other server may not be the one that sends
   // option 60.
   const isRelayed = packet.giaddr !== noAddress;
-  if (options.onlyFirmware && (client?.firmware === 'ipxe' || isRelayed)) return proxyAnswer(question, options);
+  if (options.onlyFirmware && (client?.firmware === 'ipxe' || isRelayed)) return proxyReply(request, options);
   const boot = decision === undefined ? undefined : bootFields(service, decision, options.serverAddress);
   if (client !== undefined && boot === undefined && messageTypeOf(packet) === dhcpMessage.discover) return undefined;
   const reply = await options.server.answer(packet, boot && withoutProxyWait(boot, client));
@@ -117,12 +117,12 @@ async function fullAnswer(question: Question, options: FullAnswerOptions): Promi
   return { bytes: encodeReply(packet, reply), to, isRefusal: messageTypeOf(reply) === dhcpMessage.nak };
 }
 
-function ask(
+function parseRequest(
   datagram: Uint8Array,
   from: Endpoint,
   service: DhcpService,
-  { emit, decide }: DhcpAnswerOptions,
-): Question | undefined {
+  { emit, decide }: DhcpHandlerOptions,
+): DhcpRequest | undefined {
   const drop = (reason: string) => emit({ type: 'packet.dropped', from: from.address, reason });
   const decoded = decodeDhcp(datagram);
   if (decoded.kind === 'malformed') {
@@ -131,7 +131,7 @@ function ask(
   }
   const { packet } = decoded;
   if (packet.op !== bootRequest) return undefined;
-  if (packet.hops > mostHops) {
+  if (packet.hops > maxHops) {
     drop('DHCP relay loop: hop limit exceeded');
     return undefined;
   }
@@ -141,26 +141,26 @@ function ask(
   return { packet, from, service, address: seenAddress(packet), client, decision: client && decide(client) };
 }
 
-function proxyAnswer({ packet, from, service, decision }: Question, options: DhcpAnswerOptions): Reply | undefined {
+function proxyReply({ packet, from, service, decision }: DhcpRequest, options: DhcpHandlerOptions): Reply | undefined {
   const reply = decision && bootReply(packet, service, decision, options.serverAddress);
   if (reply === undefined) return undefined;
   return { bytes: encodeReply(packet, reply), to: replyDestination(packet, from, service) };
 }
 
 /** Returns the reply if its destination is allowed, and emits an event about the boot client's request. */
-function tell(
-  { packet, from, service, client, decision }: Question,
+function finishReply(
+  { packet, from, service, client, decision }: DhcpRequest,
   answer: Reply | undefined,
-  { emit, isNear }: DhcpAnswerOptions,
+  { emit, isNear }: DhcpHandlerOptions,
 ): Reply | undefined {
-  const to = answer?.to.address ?? everybody;
-  const isForClient = to === everybody && packet.giaddr === noAddress;
+  const to = answer?.to.address ?? limitedBroadcast;
+  const isForClient = to === limitedBroadcast && packet.giaddr === noAddress;
   const reply = isForClient || isNear?.(to) !== false ? answer : undefined;
   if (reply !== answer) {
     const reason = `reply destination ${to} is not in a subnet of the rack file or in boot.relays`;
     emit({ type: 'packet.dropped', from: from.address, reason });
   }
-  if (client === undefined || isDoctor(client)) return reply;
+  if (client === undefined || isDoctorProbe(client)) return reply;
   const { mac, firmware, architectures, networkCard } = client;
   emit({
     type: 'boot.asked',
@@ -184,7 +184,7 @@ const messageNames: Readonly<Record<number, 'discover' | 'request'>> = {
 /** Sets iPXE's sub-option 176 (no-pxedhcp), so that it does not wait for a separate ProxyDHCP offer. */
 function withoutProxyWait(boot: BootFields, client: BootClient | undefined): BootFields {
   if (client?.firmware !== 'ipxe') return boot;
-  const said = optionValue(new Map(boot.options), 'ipxe') ?? [];
+  const subOptions = optionValue(new Map(boot.options), 'ipxe') ?? [];
   const others = boot.options.filter(([code]) => code !== dhcpOption.ipxe);
-  return { ...boot, options: [encodedOption('ipxe', [...said, [176, Uint8Array.of(1)]]), ...others] };
+  return { ...boot, options: [encodedOption('ipxe', [...subOptions, [176, Uint8Array.of(1)]]), ...others] };
 }

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import type { HttpRequest } from '../../core/ports.ts';
 import { FakeClock, FakeFiles } from '../fake-world.fixture.ts';
-import { answerHttp } from './answer-http.ts';
+import { handleHttp } from './answer-http.ts';
 
 const content = Uint8Array.from({ length: 1000 }, (_, at) => at);
 
-describe('answerHttp', () => {
+describe('handleHttp', () => {
   it('returns size and type for HEAD and the content for GET', async () => {
     const { ask, files } = server();
     const headers = {
@@ -125,7 +125,7 @@ function server() {
   const events: Event[] = [];
   const pathOf = (name: string) => (/^talos-amd64\.[a-z]+$/.test(name) ? '/srv/uki' : undefined);
   const ask = (method: string, path: string, headers: HttpRequest['headers'] = {}) =>
-    answerHttp(
+    handleHttp(
       { method, path, remoteAddress: '10.0.0.9', headers },
       { files, clock: new FakeClock(), emit: (event) => events.push(event), pathOf },
     );

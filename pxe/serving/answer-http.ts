@@ -3,7 +3,7 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Clock, Files, HttpRequest, HttpResponse, ReadableFile } from '../../core/ports.ts';
 import { parseRange } from '../http/parse-range.ts';
 
-export interface HttpAnswerOptions {
+export interface HttpHandlerOptions {
   readonly files: Pick<Files, 'open'>;
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly emit: Emit;
@@ -16,7 +16,7 @@ export interface HttpAnswerOptions {
  * EDK2 does not follow redirects, is four times slower without Content-Length, trusts the content type over the file
  * name, and resumes downloads with Range and If-Match.
  */
-export async function answerHttp(request: HttpRequest, options: HttpAnswerOptions): Promise<HttpResponse> {
+export async function handleHttp(request: HttpRequest, options: HttpHandlerOptions): Promise<HttpResponse> {
   const name = request.path.slice(1);
   const path = options.pathOf(name);
   if (path === undefined || !request.path.startsWith('/')) return withoutBody(404);
@@ -30,7 +30,7 @@ export async function answerHttp(request: HttpRequest, options: HttpAnswerOption
     return withoutBody(500);
   }
   if (file === undefined) return withoutBody(404);
-  const { head, start, end } = describe(request, file, contentTypeOf(name));
+  const { head, start, end } = prepareResponse(request, file, contentTypeOf(name));
   const about = { address: request.remoteAddress, file: name, protocol: 'http', bytes: file.sizeBytes } as const;
   if (head.status >= 300 || request.method === 'HEAD') {
     await file.close();
@@ -38,7 +38,7 @@ export async function answerHttp(request: HttpRequest, options: HttpAnswerOption
     return head;
   }
   options.emit({ type: 'file.started', ...about });
-  const begun = options.clock.monotonic();
+  const startedAt = options.clock.monotonic();
   return {
     ...head,
     body: file.stream(start, end),
@@ -49,20 +49,20 @@ export async function answerHttp(request: HttpRequest, options: HttpAnswerOption
         ...about,
         bytes: sentBytes,
         complete: sentBytes === end - start,
-        durationMillis: Math.round(options.clock.monotonic() - begun),
+        durationMillis: Math.round(options.clock.monotonic() - startedAt),
       });
     },
   };
 }
 
 /** Evaluates conditional and range headers (RFC 9110 sections 13 and 14) into a status, headers and byte range. */
-function describe(
+function prepareResponse(
   { headers: asked }: HttpRequest,
   { sizeBytes, revision }: ReadableFile,
   contentType: string,
 ): { readonly head: HttpResponse; readonly start: number; readonly end: number } {
   const tag = revision === undefined ? undefined : `"${revision}"`;
-  const isOurs = (name: string) => {
+  const matchesEtag = (name: string) => {
     const tags = textOf(asked[name]);
     return tags === undefined || tags === '*' || tags.split(',').some((one) => one.trim() === tag);
   };
@@ -71,8 +71,8 @@ function describe(
     'Accept-Ranges': 'bytes',
     ...(tag === undefined ? {} : { ETag: tag }),
   };
-  if (!isOurs('if-match')) return { head: withoutBody(412), start: 0, end: 0 };
-  const range = isOurs('if-range') ? parseRange(textOf(asked['range']), sizeBytes) : undefined;
+  if (!matchesEtag('if-match')) return { head: withoutBody(412), start: 0, end: 0 };
+  const range = matchesEtag('if-range') ? parseRange(textOf(asked['range']), sizeBytes) : undefined;
   if (range === 'unsatisfiable') {
     return { head: withoutBody(416, { 'Content-Range': `bytes */${sizeBytes}` }), start: 0, end: 0 };
   }

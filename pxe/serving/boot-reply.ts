@@ -15,8 +15,8 @@ const skipDiscovery = encodedOption('vendorSpecific', [[discoveryControl, takeTh
  * boot file to a stale option 67 from the DHCP server.
  */
 const ipxePriority = 1;
-const aboveOthers = Uint8Array.of(1);
-const preferUs = encodedOption('ipxe', [[ipxePriority, aboveOthers]]);
+const highPriority = Uint8Array.of(1);
+const ipxePriorityOption = encodedOption('ipxe', [[ipxePriority, highPriority]]);
 
 const vendorClasses = {
   PXEClient: encodedOption('vendorClass', 'PXEClient'),
@@ -55,7 +55,7 @@ export function bootFields(
   const skipsDiscovery = vendorClass === 'PXEClient' && service === 'dhcp';
   const options = [vendorClasses[vendorClass]];
   if (skipsDiscovery) options.push(skipDiscovery);
-  if (vendorClass === 'PXEClient' && bootFile.startsWith('http://')) options.push(preferUs);
+  if (vendorClass === 'PXEClient' && bootFile.startsWith('http://')) options.push(ipxePriorityOption);
   options.push(encodedOption('bootFileName', bootFile));
   return { siaddr: serverAddress, sname: serverAddress, file: bootFile.length <= 127 ? bootFile : '', options };
 }

@@ -1,6 +1,6 @@
 import type { Endpoint, Network, UdpSocket } from '../../core/ports.ts';
 import { interfacesIndistinct } from '../pxe-faults.ts';
-import { everybody } from './reply-destination.ts';
+import { limitedBroadcast } from './reply-destination.ts';
 
 export interface DhcpSocketOptions {
   readonly network: Pick<Network, 'openUdp'>;
@@ -20,7 +20,7 @@ export function dhcpSockets({ network, interfaceName, served, admits }: DhcpSock
   const covered = new Map<number, UdpSocket>();
   return {
     openUdp: async (options) => {
-      const isForAll = options.address === everybody;
+      const isForAll = options.address === limitedBroadcast;
       const known = isForAll ? covered.get(options.port) : undefined;
       if (known !== undefined) return { ...known, close: async () => undefined };
       const socket = await network.openUdp({

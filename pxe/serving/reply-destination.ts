@@ -6,7 +6,7 @@ import { relayOptionOf } from '../dhcp/relay-option-of.ts';
 
 const serverPort = 67;
 const clientPort = 68;
-export const everybody = '255.255.255.255';
+export const limitedBroadcast = '255.255.255.255';
 
 /**
  * Determines where a reply goes (RFC 2131 section 4.1). A relay gets it on port 67, or on its source port if it
@@ -28,5 +28,5 @@ export function replyDestination(
   }
   if (service === 'proxyDhcp') return from;
   if (request.ciaddr !== noAddress && message !== dhcpMessage.nak) return { address: request.ciaddr, port: clientPort };
-  return { address: everybody, port: clientPort };
+  return { address: limitedBroadcast, port: clientPort };
 }

@@ -5,7 +5,7 @@ import { peImage } from '../assets/pe.fixture.ts';
 import type { BootIntent } from '../decision/decide-boot.ts';
 import { ascii, packetOf, withOptions } from '../decision/request.fixture.ts';
 import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
-import { askers, composeDiscover, noiseBytes } from '../doctor/asker.ts';
+import { composeDiscover, discoverRandomBytes, probeClients } from '../doctor/asker.ts';
 import { FakeClock, FakeFiles, FakeNetwork, settle } from '../fake-world.fixture.ts';
 import { ConfigUrls } from '../http/config-urls.ts';
 import { ovmfHttpDiscover, ovmfPxeDiscover, ovmfPxeRequest } from '../ovmf-requests.fixture.ts';
@@ -15,7 +15,7 @@ import { type BootService, type BootServiceOptions, serveBoots } from './serve-b
 
 const serverAddress = '10.98.0.1';
 const broadcast = { address: '255.255.255.255', port: 67 };
-const nobody = { address: '0.0.0.0', port: 68 };
+const unconfiguredClient = { address: '0.0.0.0', port: 68 };
 
 let network: FakeNetwork;
 let files: FakeFiles;
@@ -37,7 +37,7 @@ beforeEach(async () => {
 
 describe('serveBoots', () => {
   it('replies to a broadcast from the socket bound to the interface’s address', () => {
-    network.deliver(ovmfPxeDiscover, nobody, broadcast);
+    network.deliver(ovmfPxeDiscover, unconfiguredClient, broadcast);
     expect(network.sent).toMatchObject([
       { from: { address: serverAddress, port: 67 }, to: { address: '255.255.255.255', port: 68 } },
     ]);
@@ -45,9 +45,9 @@ describe('serveBoots', () => {
 
   it('answers a doctor probe like firmware, without recording a machine', () => {
     const before = events.length;
-    const noise = Uint8Array.from({ length: noiseBytes }, (_, at) => at);
-    for (const asker of askers.slice(0, 2))
-      network.deliver(encodeDhcp(composeDiscover(asker, noise)), nobody, broadcast);
+    const noise = Uint8Array.from({ length: discoverRandomBytes }, (_, at) => at);
+    for (const asker of probeClients.slice(0, 2))
+      network.deliver(encodeDhcp(composeDiscover(asker, noise)), unconfiguredClient, broadcast);
     expect(network.sent).toHaveLength(2);
     expect([facts, events.slice(before)]).toEqual([[], []]);
   });
@@ -71,8 +71,8 @@ describe('serveBoots', () => {
     { kind: 'hold', reason: 'not in the rack file' },
   ])('serves nothing over DHCP, TFTP or HTTP for the intent $kind', async (wish) => {
     intent = wish;
-    network.deliver(ovmfPxeDiscover, nobody, broadcast);
-    network.deliver(ovmfHttpDiscover, nobody, broadcast);
+    network.deliver(ovmfPxeDiscover, unconfiguredClient, broadcast);
+    network.deliver(ovmfHttpDiscover, unconfiguredClient, broadcast);
     expect(network.sent).toEqual([]);
     expect((await network.request('GET', '/talos-amd64.efi')).status).toBe(404);
     expect(await fetchOverTftp('talos-amd64.efi')).toBe('error 1');
@@ -80,14 +80,18 @@ describe('serveBoots', () => {
 
   it('learns addresses from boot clients and other clients', () => {
     const talos = withOptions(packetOf(ovmfPxeRequest), { 60: undefined, 93: undefined });
-    network.deliver(encodeDhcp(talos), nobody, broadcast);
+    network.deliver(encodeDhcp(talos), unconfiguredClient, broadcast);
     expect(facts).toEqual([{ kind: 'address', mac: '52:54:00:98:00:02', address: '10.98.0.96' }]);
     expect([network.sent, events.slice(1)]).toEqual([[], []]);
   });
 
   it('reports dropped packets with a reason', () => {
-    network.deliver(Uint8Array.of(1, 2, 3), nobody, broadcast);
-    network.deliver(encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 93: undefined })), nobody, broadcast);
+    network.deliver(Uint8Array.of(1, 2, 3), unconfiguredClient, broadcast);
+    network.deliver(
+      encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 93: undefined })),
+      unconfiguredClient,
+      broadcast,
+    );
     expect(events.slice(1)).toMatchObject([
       { type: 'packet.dropped', reason: 'DHCP message too short (3 bytes)' },
       { type: 'packet.dropped', reason: expect.stringContaining('option 93') as string },
@@ -139,7 +143,7 @@ describe('serveBoots', () => {
     await service.close();
     network.links = [{ name: 'eth1', ipv4: [], mtuBytes: 1400 }];
     service = await open();
-    network.deliver(ovmfPxeDiscover, nobody, broadcast);
+    network.deliver(ovmfPxeDiscover, unconfiguredClient, broadcast);
     const options = new Map([['blksize', '1468']]);
     const request = encodeTftp({ kind: 'read', file: 'talos-amd64.efi', mode: 'octet', options });
     network.deliver(request, { address: '10.98.0.96', port: 1833 }, { address: serverAddress, port: 69 });
@@ -148,10 +152,10 @@ describe('serveBoots', () => {
   });
 
   it('throttles a flooding machine and answers the others', () => {
-    for (let count = 0; count < 40; count += 1) network.deliver(ovmfPxeDiscover, nobody, broadcast);
+    for (let count = 0; count < 40; count += 1) network.deliver(ovmfPxeDiscover, unconfiguredClient, broadcast);
     expect(network.sent).toHaveLength(16);
     const other = { ...packetOf(ovmfPxeDiscover), chaddr: Uint8Array.of(2, 0, 0, 0, 0, 9) };
-    network.deliver(encodeDhcp(other), nobody, broadcast);
+    network.deliver(encodeDhcp(other), unconfiguredClient, broadcast);
     expect(network.sent).toHaveLength(17);
     expect(events.some(({ type }) => type === 'packet.dropped')).toBe(true);
   });
@@ -169,7 +173,7 @@ describe('serveBoots', () => {
       const ip = Uint8Array.from(address.split('.').map(Number));
       network.deliver(
         encodeDhcp({ ...withOptions(packetOf(ovmfPxeRequest), { 50: ip, 60: undefined }), chaddr }),
-        nobody,
+        unconfiguredClient,
         broadcast,
       );
     };
@@ -185,7 +189,7 @@ describe('serveBoots', () => {
       });
       intent = { kind: 'boot', machine: 'node-1', config };
       service = await open({ configUrls });
-      network.deliver(ipxe, nobody, broadcast);
+      network.deliver(ipxe, unconfiguredClient, broadcast);
       takes('10.0.0.9');
     });
 
@@ -222,7 +226,11 @@ describe('serveBoots', () => {
     const uki = peImage({ '.cmdline': 'of-the-uki', '.linux': 'KERNEL', '.initrd': 'INITRD' });
     files.contents.set('/srv/amd64', uki);
     service = await open({ commandLines: { amd64: 'of-the-factory' } });
-    network.deliver(encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 77: ascii('iPXE') })), nobody, broadcast);
+    network.deliver(
+      encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 77: ascii('iPXE') })),
+      unconfiguredClient,
+      broadcast,
+    );
     const { body } = await network.request('GET', '/talos-amd64.ipxe');
     const text = Buffer.concat(await Array.fromAsync(body as AsyncIterable<Uint8Array>)).toString();
     expect(text).toContain(' initrd=talos-amd64.initrd of-the-factory\n');

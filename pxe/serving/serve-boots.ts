@@ -4,23 +4,23 @@ import type { Clock, Files, HttpRequest, Listener, Network } from '../../core/po
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { checkInterface } from '../check-interface.ts';
 import { type BootFile, bootFilesNamed, type CommandLines, type Transport, type Ukis } from '../decision/boot-file.ts';
-import { BootRegister } from '../decision/boot-register.ts';
-import { type BootShelf, type Loaders, stockShelf } from '../decision/boot-shelf.ts';
+import { BootTracker } from '../decision/boot-register.ts';
+import { type BootFileStore, type Loaders, openBootFileStore } from '../decision/boot-shelf.ts';
 import type { BootIntent } from '../decision/decide-boot.ts';
 import type { BootClient } from '../decision/identify-client.ts';
 import type { ConfigUrls } from '../http/config-urls.ts';
 import { FileCache } from '../limits/file-cache.ts';
 import {
-  createFloodGate,
-  defaultFloodLimits,
-  type FloodLimits,
-  type IsNamed,
-  noteFew,
-  tellFewDrops,
+  createBootRateLimiter,
+  defaultRateLimits,
+  type IsKnownMachine,
+  limitDropEvents,
+  limitMachineEvents,
+  type RateLimits,
 } from '../limits/flood-limits.ts';
-import { largestBlockOf } from '../tftp/negotiate-options.ts';
-import { serveTftp, type TransferCaps } from '../tftp/serve-tftp.ts';
-import { answerHttp } from './answer-http.ts';
+import { maxBlockSizeFor } from '../tftp/negotiate-options.ts';
+import { serveTftp, type TransferLimits } from '../tftp/serve-tftp.ts';
+import { handleHttp } from './answer-http.ts';
 import { dhcpSockets } from './dhcp-sockets.ts';
 import { type DhcpMode, serveDhcp } from './serve-dhcp.ts';
 
@@ -62,11 +62,11 @@ export interface BootServiceOptions {
   /** Serves the intents' configs under `/config/`. Without it, none is served. */
   readonly configUrls?: ConfigUrls;
   /** Identifies machines that are admitted even during a flood from others. By default all are. */
-  readonly isNamed?: IsNamed;
+  readonly isNamed?: IsKnownMachine;
   /** Whether a DHCP reply may be sent to this address; by default, to any. */
   readonly isNear?: (address: string) => boolean;
-  readonly floodLimits?: FloodLimits;
-  readonly transferCaps?: TransferCaps;
+  readonly rateLimits?: RateLimits;
+  readonly transferLimits?: TransferLimits;
   /** Serve all TFTP transfers from one port, for clients behind NAT or a Kubernetes Service. */
   readonly singleTftpPort?: boolean;
 }
@@ -79,7 +79,7 @@ export interface BootService {
 }
 
 /** How long a config URL is valid. Kernel and initrd may have to cross a slow link before Talos requests it. */
-const bootTime: Millis = minutes(30);
+const configUrlTtl: Millis = minutes(30);
 
 interface Opened {
   close(): Promise<void>;
@@ -91,15 +91,15 @@ interface Opened {
  * `platform/port-taken`, `platform/port-forbidden`.
  */
 export async function serveBoots(options: BootServiceOptions): Promise<BootService> {
-  const { network, clock, floodLimits = defaultFloodLimits, allowInterfaces = [] } = options;
+  const { network, clock, rateLimits = defaultRateLimits, allowInterfaces = [] } = options;
   const known = network.interfaces();
   for (const { name } of options.interfaces) {
     const one = known.find((row) => row.name === name);
     if (one !== undefined) checkInterface(one, allowInterfaces);
   }
-  const noted = noteFew(options, floodLimits.dhcpOfOneMachine, clock);
-  const emit = tellFewDrops(noted.emit, floodLimits.dropsTold, clock);
-  const shelf = await stockShelf(new FileCache(options.files), options);
+  const noted = limitMachineEvents(options, rateLimits.dhcpPerMachine, clock);
+  const emit = limitDropEvents(noted.emit, rateLimits.dropEvents, clock);
+  const shelf = await openBootFileStore(new FileCache(options.files), options);
   const opened: Opened[] = [];
   const close = async () => {
     await Promise.all(opened.splice(0).map((one) => one.close()));
@@ -108,7 +108,7 @@ export async function serveBoots(options: BootServiceOptions): Promise<BootServi
     const ports: BootPorts[] = [];
     for (const one of options.interfaces) {
       const mtuBytes = known.find((row) => row.name === one.name)?.mtuBytes;
-      ports.push(await serveInterface(one, { ...options, ...noted, emit, shelf, opened, floodLimits, mtuBytes }));
+      ports.push(await serveInterface(one, { ...options, ...noted, emit, shelf, opened, rateLimits, mtuBytes }));
     }
     const [first] = ports;
     if (first === undefined) throw new RangeError('no interface to serve');
@@ -122,19 +122,19 @@ export async function serveBoots(options: BootServiceOptions): Promise<BootServi
 async function serveInterface(
   { name, address, dhcp: mode = { kind: 'proxy' } }: BootInterface,
   options: BootServiceOptions & {
-    readonly shelf: BootShelf;
-    readonly floodLimits: FloodLimits;
+    readonly shelf: BootFileStore;
+    readonly rateLimits: RateLimits;
     readonly mtuBytes: number | undefined;
     /** Collects everything that is opened, for cleanup. */
     readonly opened: Opened[];
   },
 ): Promise<BootPorts> {
   const { network, clock, emit, observe, intentOf, shelf, configUrls, opened, ports } = options;
-  const keep = <T extends Opened>(one: T): T => {
+  const track = <T extends Opened>(one: T): T => {
     opened.push(one);
     return one;
   };
-  const gate = createFloodGate(options.floodLimits, clock, emit, options.isNamed);
+  const limiter = createBootRateLimiter(options.rateLimits, clock, emit, options.isNamed);
   let httpOrigin = '';
   const offers = {
     ...shelf.offers,
@@ -142,7 +142,7 @@ async function serveInterface(
       return httpOrigin;
     },
   };
-  const machines = new BootRegister({ offers, emit, observe, intentOf });
+  const machines = new BootTracker({ offers, emit, observe, intentOf });
   const wanted = (transport: Transport, file: string) =>
     bootFilesNamed(transport, file).find((row) => machines.isWanted(row));
   const filesOver = (transport: Transport, configUrlFor: (row: BootFile) => string | undefined = () => undefined) => ({
@@ -157,45 +157,45 @@ async function serveInterface(
 
   /** Each served script gets a new config URL that only its machine can use. */
   const configUrl = (row: BootFile, address: string): string | undefined => {
-    const wish = row.kind === 'ipxe-script' && configUrls !== undefined ? machines.configAt(address) : undefined;
-    if (wish === undefined || configUrls === undefined) return undefined;
-    return `${httpOrigin}${configUrls.offer({ ...wish, to: address, validFor: bootTime })}`;
+    const pending = row.kind === 'ipxe-script' && configUrls !== undefined ? machines.configAt(address) : undefined;
+    if (pending === undefined || configUrls === undefined) return undefined;
+    return `${httpOrigin}${configUrls.offer({ ...pending, to: address, validFor: configUrlTtl })}`;
   };
-  const isStranger = (address: string): boolean => {
+  const isUnknownAddress = (address: string): boolean => {
     const mac = machines.machineAt(address);
     return options.isNamed !== undefined && (mac === undefined || !options.isNamed(mac));
   };
   const answer = async (request: HttpRequest) =>
     configUrls?.answer(request, { emit, addressOf: (mac) => machines.addressOf(mac) }) ?? {
-      ...(await answerHttp(request, {
+      ...(await handleHttp(request, {
         ...filesOver('http', (row) => configUrl(row, request.remoteAddress)),
         ...{ clock, emit },
       })),
-      isPatient: isStranger(request.remoteAddress),
+      isPatient: isUnknownAddress(request.remoteAddress),
     };
-  const http: Listener = keep(await network.serveHttp({ address, port: ports.http, interface: name }, answer));
+  const http: Listener = track(await network.serveHttp({ address, port: ports.http, interface: name }, answer));
   httpOrigin = `http://${address}:${http.local.port}`;
 
-  const tftp = keep(
+  const tftp = track(
     await serveTftp({
       ...filesOver('tftp'),
       network,
       clock,
       emit,
       at: { address, port: ports.tftp, interface: name },
-      admits: (from) => gate.tftp(from),
-      ...(options.transferCaps === undefined ? {} : { caps: options.transferCaps }),
+      admits: (from) => limiter.tftp(from),
+      ...(options.transferLimits === undefined ? {} : { caps: options.transferLimits }),
       singlePort: options.singleTftpPort ?? false,
-      largestBlockBytes: options.mtuBytes === undefined ? undefined : largestBlockOf(options.mtuBytes),
+      largestBlockBytes: options.mtuBytes === undefined ? undefined : maxBlockSizeFor(options.mtuBytes),
     }),
   );
-  const dhcp = keep(
+  const dhcp = track(
     await serveDhcp({
       network: dhcpSockets({
         network,
         interfaceName: name,
         served: options.interfaces.map((one) => one.name),
-        admits: (datagram, from) => gate.dhcp(datagram, from),
+        admits: (datagram, from) => limiter.dhcp(datagram, from),
       }),
       serverAddress: address,
       mode,

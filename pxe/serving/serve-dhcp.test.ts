@@ -8,7 +8,7 @@ import { ascii, packetOf, withOptions } from '../decision/request.fixture.ts';
 import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
 import { DhcpServer } from '../dhcp-server/dhcp-server.ts';
-import { message, said, told } from '../dhcp-server/lease-client.fixture.ts';
+import { message, replyOption, summarizeReply } from '../dhcp-server/lease-client.fixture.ts';
 import { leaseNetwork } from '../dhcp-server/lease-network.ts';
 import { LeaseStore } from '../dhcp-server/lease-store.ts';
 import { FakeNetwork, settle } from '../fake-world.fixture.ts';
@@ -17,7 +17,7 @@ import { type DhcpMode, serveDhcp } from './serve-dhcp.ts';
 
 const serverAddress = '10.98.0.1';
 const broadcast = { address: '255.255.255.255', port: 67 };
-const nobody = { address: '0.0.0.0', port: 68 };
+const unconfiguredClient = { address: '0.0.0.0', port: 68 };
 const boots = { address: serverAddress, port: 4011 };
 
 let network: FakeNetwork;
@@ -64,7 +64,7 @@ async function serve(kind: DhcpMode['kind'], onlyFirmware = false, isNear?: (add
   });
 }
 
-async function replies(bytes: Uint8Array, from = nobody, to = broadcast) {
+async function replies(bytes: Uint8Array, from = unconfiguredClient, to = broadcast) {
   const before = network.sent.length;
   network.deliver(bytes, from, to);
   await settle();
@@ -89,7 +89,7 @@ describe('serveDhcp', () => {
     const [offer] = await replies(ovmfPxeDiscover);
     expect(offer?.packet).toMatchObject({ siaddr: serverAddress, file: 'talos-amd64.efi' });
     expect(offer?.packet.yiaddr).not.toBe('0.0.0.0');
-    expect(told(offer?.packet, 'vendorSpecific')).toEqual([[6, Uint8Array.of(8)]]);
+    expect(replyOption(offer?.packet, 'vendorSpecific')).toEqual([[6, Uint8Array.of(8)]]);
     expect([...(offer?.packet.options ?? [])].at(-1)?.[0]).toBe(67);
   });
 
@@ -97,13 +97,13 @@ describe('serveDhcp', () => {
     const ipxe = encodeDhcp(withOptions(packetOf(ovmfPxeDiscover), { 77: ascii('iPXE') }));
     const noProxy = [176, Uint8Array.of(1)];
     const proxy = await serve('proxy');
-    expect(told((await replies(ipxe))[0]?.packet, 'ipxe')).not.toContainEqual(noProxy);
+    expect(replyOption((await replies(ipxe))[0]?.packet, 'ipxe')).not.toContainEqual(noProxy);
     await proxy.close();
     await serve('full');
     const [offer] = await replies(ipxe);
-    expect(told(offer?.packet, 'ipxe')).toContainEqual(noProxy);
+    expect(replyOption(offer?.packet, 'ipxe')).toContainEqual(noProxy);
     // The options common to both modes are still present.
-    expect(told(offer?.packet, 'ipxe')).toContainEqual([1, Uint8Array.of(1)]);
+    expect(replyOption(offer?.packet, 'ipxe')).toContainEqual([1, Uint8Array.of(1)]);
   });
 
   it('sends no offer to a held boot client in full mode', async () => {
@@ -137,7 +137,7 @@ describe('serveDhcp', () => {
       expect(await replies(chosen('10.98.0.2'))).toEqual([]);
       await replies(ovmfPxeDiscover);
       const [ack] = await replies(chosen(serverAddress));
-      expect(said(ack?.packet)).toBe(`ack ${offer?.packet.yiaddr}`);
+      expect(summarizeReply(ack?.packet)).toBe(`ack ${offer?.packet.yiaddr}`);
       expect(await replies(plain)).toEqual([]);
     });
 
@@ -216,7 +216,7 @@ describe('serveDhcp', () => {
   it('broadcasts a NAK even to a client with an address', async () => {
     await serve('full');
     const [nak] = await replies(encodeDhcp(message('request', 7, { ciaddr: '192.168.1.1' })));
-    expect([said(nak?.packet), nak?.to]).toEqual(['nak', { address: '255.255.255.255', port: 68 }]);
+    expect([summarizeReply(nak?.packet), nak?.to]).toEqual(['nak', { address: '255.255.255.255', port: 68 }]);
   });
 
   it('reports a failed lease write and sends no reply', async () => {

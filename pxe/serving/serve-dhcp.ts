@@ -1,7 +1,7 @@
 import type { Endpoint, Network, UdpSocket } from '../../core/ports.ts';
 import type { DhcpService } from '../decision/identify-client.ts';
 import type { DhcpServer } from '../dhcp-server/dhcp-server.ts';
-import { answerDhcp, answerFullDhcp, type DhcpAnswerOptions, type Reply } from './answer-dhcp.ts';
+import { type DhcpHandlerOptions, handleFullDhcp, handleProxyDhcp, type Reply } from './answer-dhcp.ts';
 
 /**
  * - `proxy`: another server assigns addresses; Rackwright offers boot files.
@@ -13,7 +13,7 @@ export type DhcpMode =
   | { readonly kind: 'off' }
   | { readonly kind: 'full'; readonly server: DhcpServer; readonly onlyFirmware?: boolean };
 
-export interface DhcpServiceOptions extends DhcpAnswerOptions {
+export interface DhcpServiceOptions extends DhcpHandlerOptions {
   readonly network: Pick<Network, 'openUdp'>;
   readonly mode: DhcpMode;
   /** 67 and 4011 on a real network. 0 picks a free port. */
@@ -36,11 +36,11 @@ export async function serveDhcp(options: DhcpServiceOptions): Promise<DhcpServic
   const opened: UdpSocket[] = [];
   const answer = (bytes: Uint8Array, from: Endpoint, service: DhcpService, send: (reply: Reply) => void) => {
     if (mode.kind !== 'full') {
-      const reply = answerDhcp(bytes, from, service, options);
+      const reply = handleProxyDhcp(bytes, from, service, options);
       if (reply !== undefined && mode.kind === 'proxy') send(reply);
       return;
     }
-    answerFullDhcp(bytes, from, service, { ...options, ...mode }).then(
+    handleFullDhcp(bytes, from, service, { ...options, ...mode }).then(
       (reply) => reply && send(reply),
       (thrown: unknown) => {
         const reason = thrown instanceof Error ? thrown.message : String(thrown);

@@ -4,28 +4,28 @@ import { type Millis, millis } from '../../core/values/millis.ts';
 /** The resolution of deadlines. */
 const tick = millis(10);
 
-export interface Deadlined {
+export interface HasDeadline {
   /** May change at any time. */
   readonly deadline: Millis;
   onDeadline(): void;
 }
 
 /** One timer for all transfers. A deadline moves with every packet, so moving it must be free. */
-export class DeadlineWatch {
+export class DeadlineTimer {
   readonly #clock: Clock;
-  readonly #watched = new Set<Deadlined>();
+  readonly #watched = new Set<HasDeadline>();
   #isTicking = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  add(one: Deadlined): void {
+  add(one: HasDeadline): void {
     this.#watched.add(one);
     if (!this.#isTicking) void this.#run();
   }
 
-  remove(one: Deadlined): void {
+  remove(one: HasDeadline): void {
     this.#watched.delete(one);
   }
 

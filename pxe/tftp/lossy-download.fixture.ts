@@ -20,7 +20,7 @@ export interface LossyDownload {
    * Like atftp, the client acknowledges a gap once and ignores further out-of-order blocks, each of which resets its
    * timer.
    */
-  readonly saysOnce?: boolean;
+  readonly acksGapOnce?: boolean;
   /** The client's processing time per packet while it waits for this block. */
   readonly packetTime?: (nextBlock: number) => Millis;
 }
@@ -92,7 +92,7 @@ export async function downloadOverLossyLink(link: LossyDownload): Promise<LossyD
       sayAgain = () => acknowledge(block);
       inWindow += 1;
       if (inWindow === windowSize || block === blocks) acknowledge(block);
-    } else if (packet.kind === 'optionAck' || (packet.kind === 'data' && !(link.saysOnce && said === next))) {
+    } else if (packet.kind === 'optionAck' || (packet.kind === 'data' && !(link.acksGapOnce && said === next))) {
       if (packet.kind === 'data') said = next;
       sayAgain = () => acknowledge(next - 1);
       acknowledge(next - 1);

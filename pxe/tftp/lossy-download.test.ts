@@ -37,7 +37,7 @@ describe('a TFTP transfer over a lossy link', () => {
   });
 
   it('completes for a client that ignores duplicates and retransmits after 5 s', async () => {
-    const { complete } = await ofAllSeeds({ loss: 0.1, saysOnce: true, clientTimer: millis(5100) });
+    const { complete } = await ofAllSeeds({ loss: 0.1, acksGapOnce: true, clientTimer: millis(5100) });
     expect(complete).toBe(seeds.length);
   });
 

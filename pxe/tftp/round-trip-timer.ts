@@ -1,11 +1,11 @@
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 
 /** Below this, a busy client would be mistaken for packet loss. */
-const shortest = millis(30);
+const minTimeout = millis(30);
 /** atftp ignores duplicate blocks but resets its 5 s timer on each, so it repeats its ACK only after a longer pause. */
-const longest = seconds(8);
+const maxTimeout = seconds(8);
 /** Slower backoff than RFC 6298, because firmware gives up after six timeouts of its own. */
-const growth = 1.5;
+const backoffFactor = 1.5;
 
 /**
  * The retransmission timeout of RFC 6298: the smoothed round-trip time plus four times its variation, with backoff.
@@ -28,8 +28,8 @@ export class RoundTripTimer {
     const base =
       this.#isFixed || this.#smoothed === undefined
         ? this.#first
-        : Math.max(shortest, this.#smoothed + 4 * this.#variation);
-    return millis(Math.min(base * growth ** this.#timeouts, Math.max(longest, this.#first)));
+        : Math.max(minTimeout, this.#smoothed + 4 * this.#variation);
+    return millis(Math.min(base * backoffFactor ** this.#timeouts, Math.max(maxTimeout, this.#first)));
   }
 
   /**

@@ -2,20 +2,20 @@ import type { Emit } from '../../core/event.ts';
 import { faultFrom } from '../../core/fault.ts';
 import type { Clock, Endpoint, Files, Network, ReadableFile, UdpSocket } from '../../core/ports.ts';
 import { millis } from '../../core/values/millis.ts';
-import { DeadlineWatch } from './deadline-watch.ts';
+import { DeadlineTimer } from './deadline-watch.ts';
 import { decodeTftp } from './decode-tftp.ts';
 import { encodeTftp } from './encode-tftp.ts';
 import { parseFileName } from './parse-file-name.ts';
 import { type ReadRequest, type TftpPacket, tftpError } from './tftp-packet.ts';
-import { createOutbox, TftpTransfer, type TransferEnd } from './tftp-transfer.ts';
+import { createSendBuffer, TftpTransfer, type TransferResult } from './tftp-transfer.ts';
 
 /** Limits on concurrent transfers. Excess requests are ignored, and the client retries. */
-export interface TransferCaps {
+export interface TransferLimits {
   readonly total: number;
-  readonly ofOneAddress: number;
+  readonly perAddress: number;
 }
 
-const defaultCaps: TransferCaps = { total: 2048, ofOneAddress: 8 };
+const defaultLimits: TransferLimits = { total: 2048, perAddress: 8 };
 
 export interface TftpService {
   readonly local: Endpoint;
@@ -34,7 +34,7 @@ export interface TftpServiceOptions {
   readonly pathOf: (name: string) => string | undefined;
   /** Called for each packet to the service port. */
   readonly admits?: (from: Endpoint) => boolean;
-  readonly caps?: TransferCaps;
+  readonly caps?: TransferLimits;
   /** The largest block that fits the link. Defaults to 1468 bytes. */
   readonly largestBlockBytes?: number | undefined;
   /** Send all transfers from the service port, for clients behind NAT or a Kubernetes Service. */
@@ -43,7 +43,7 @@ export interface TftpServiceOptions {
 
 /** State shared by all transfers of a server. */
 interface Shared extends TftpServiceOptions {
-  readonly watch: DeadlineWatch;
+  readonly watch: DeadlineTimer;
   readonly outbox: Uint8Array;
 }
 
@@ -58,7 +58,7 @@ interface Session {
 }
 
 /** The socket that a session sends from. */
-interface Outlet {
+interface SessionSocket {
   readonly socket: Pick<UdpSocket, 'send' | 'sendSegments'>;
   close(): Promise<void>;
 }
@@ -69,8 +69,8 @@ interface Outlet {
  * twice.
  */
 export async function serveTftp(options: TftpServiceOptions): Promise<TftpService> {
-  const { network, emit, at, caps = defaultCaps, singlePort = false } = options;
-  const shared: Shared = { ...options, watch: new DeadlineWatch(options.clock), outbox: createOutbox() };
+  const { network, emit, at, caps = defaultLimits, singlePort = false } = options;
+  const shared: Shared = { ...options, watch: new DeadlineTimer(options.clock), outbox: createSendBuffer() };
   const sessions = new Map<string, Session>();
   const countOf = new Map<string, number>();
 
@@ -131,11 +131,11 @@ export async function serveTftp(options: TftpServiceOptions): Promise<TftpServic
       known.stop.abort();
     }
     const ofAddress = countOf.get(client.address) ?? 0;
-    if (sessions.size >= caps.total || ofAddress >= caps.ofOneAddress) return;
+    if (sessions.size >= caps.total || ofAddress >= caps.perAddress) return;
     const session: Session = { client, request, stop: new AbortController(), over: Promise.resolve() };
     sessions.set(key, session);
     countOf.set(client.address, ofAddress + 1);
-    session.over = transfer(shared, session, path, singlePort ? outletOf(socket) : undefined)
+    session.over = transfer(shared, session, path, singlePort ? sharedSessionSocket(socket) : undefined)
       .then((end) => {
         if (end !== undefined && end.outcome !== 'probe') emit(servedEvent(client, name, end));
       })
@@ -163,13 +163,13 @@ async function transfer(
   options: Shared,
   session: Session,
   path: string,
-  given: Outlet | undefined,
-): Promise<TransferEnd | undefined> {
+  given: SessionSocket | undefined,
+): Promise<TransferResult | undefined> {
   const { client, request } = session;
   let file: ReadableFile | undefined;
   let outlet = given;
   try {
-    outlet ??= await openOutlet(options, session);
+    outlet ??= await openSessionSocket(options, session);
     const { socket } = outlet;
     const send = (bytes: Uint8Array) => socket.send(bytes, client);
     file = await options.files.open(path);
@@ -197,7 +197,7 @@ async function transfer(
 }
 
 /** Opens a session's own port. Packets from other endpoints get an "unknown transfer" error. */
-async function openOutlet({ network, at }: Shared, session: Session): Promise<Outlet> {
+async function openSessionSocket({ network, at }: Shared, session: Session): Promise<SessionSocket> {
   const { client } = session;
   const socket: UdpSocket = await network.openUdp({
     address: at.address,
@@ -216,9 +216,9 @@ async function openOutlet({ network, at }: Shared, session: Session): Promise<Ou
 }
 
 /** Wraps the service socket, which stays open when the session ends. */
-const outletOf = (socket: UdpSocket): Outlet => ({ socket, close: async () => undefined });
+const sharedSessionSocket = (socket: UdpSocket): SessionSocket => ({ socket, close: async () => undefined });
 
-function servedEvent(client: Endpoint, name: string, end: TransferEnd): Parameters<Emit>[0] {
+function servedEvent(client: Endpoint, name: string, end: TransferResult): Parameters<Emit>[0] {
   const { terms, duration } = end;
   return {
     type: 'file.served',

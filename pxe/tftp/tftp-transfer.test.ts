@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { millis, seconds } from '../../core/values/millis.ts';
 import { FakeClock, FakeFiles, settle } from '../fake-world.fixture.ts';
-import { DeadlineWatch } from './deadline-watch.ts';
+import { DeadlineTimer } from './deadline-watch.ts';
 import { decodeTftp } from './decode-tftp.ts';
 import type { TftpPacket } from './tftp-packet.ts';
-import { createOutbox, TftpTransfer, type TransferEnd } from './tftp-transfer.ts';
+import { createSendBuffer, TftpTransfer, type TransferResult } from './tftp-transfer.ts';
 
 describe('TftpTransfer', () => {
   it('delivers every byte despite packet loss in both directions', async () => {
@@ -138,8 +138,8 @@ async function start(
     if (!isLost()) inbox.push(packet);
   };
   const transfer = new TftpTransfer({
-    watch: new DeadlineWatch(clock),
-    outbox: createOutbox(),
+    watch: new DeadlineTimer(clock),
+    outbox: createSendBuffer(),
     request: { kind: 'read', file: 'uki', mode: 'octet', options: new Map(Object.entries(options)) },
     file: { ...file, sizeBytes: claimedBytes },
     clock,
@@ -149,7 +149,7 @@ async function start(
     },
   });
   const stop = new AbortController();
-  const end: Promise<TransferEnd> = transfer.run(stop.signal);
+  const end: Promise<TransferResult> = transfer.run(stop.signal);
   await settle();
 
   /** An RFC 7440 client: acknowledges each full window, the last block, and the last good block before a gap. */

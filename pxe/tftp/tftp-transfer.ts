@@ -1,45 +1,45 @@
 import type { Clock, ReadableFile } from '../../core/ports.ts';
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 import { BlockReader } from './block-reader.ts';
-import type { DeadlineWatch } from './deadline-watch.ts';
+import type { DeadlineTimer } from './deadline-watch.ts';
 import { encodeTftp } from './encode-tftp.ts';
-import { negotiateOptions, type TransferTerms } from './negotiate-options.ts';
+import { negotiateOptions, type TransferParameters } from './negotiate-options.ts';
 import { RoundTripTimer } from './round-trip-timer.ts';
 import { opcode, type ReadRequest, type TftpPacket, tftpError } from './tftp-packet.ts';
-import { afterAck, endOfWindow, isComplete, openWindow, sendAgain, type TransferWindow } from './transfer-window.ts';
+import { afterAck, endOfWindow, isComplete, openWindow, rewindWindow, type TransferWindow } from './transfer-window.ts';
 
 /** The result of a transfer. `probe`: the client only wanted the size, and sent an ERROR after the OACK. */
-export interface TransferEnd {
+export interface TransferResult {
   readonly outcome: 'complete' | 'probe' | 'aborted' | 'timed-out' | 'failed';
   readonly sentBytes: number;
   readonly reason?: string;
   readonly duration: Millis;
   /** The number of retransmitted blocks. */
   readonly resentBlocks: number;
-  readonly terms: TransferTerms;
+  readonly terms: TransferParameters;
 }
 
 /** A transfer times out after this long without a packet from the client. */
-const patience = seconds(30);
+const idleTimeout = seconds(30);
 /**
  * Maximum number of blocks sent before the client's first ACK. A request without options is answered with a block
  * twenty times its size, so spoofed requests could be used for amplification. A client that lost them repeats its
  * request.
  */
-const mostUnheard = 2;
+const maxBlocksBeforeAck = 2;
 const headerBytes = 4;
 /** Maximum number of blocks per send call. Together they must fit the largest UDP datagram. */
-const mostSegments = 64;
-const mostSegmentBytes = 65_507;
+const maxSegments = 64;
+const maxSegmentBytes = 65_507;
 
 /** Creates the send buffer. All transfers of a server can share it, because sending copies the data. */
-export const createOutbox = (): Uint8Array => new Uint8Array(mostSegmentBytes);
+export const createSendBuffer = (): Uint8Array => new Uint8Array(maxSegmentBytes);
 
-export interface TransferParts {
+export interface TransferDeps {
   readonly request: ReadRequest;
   readonly file: ReadableFile;
   readonly clock: Clock;
-  readonly watch: DeadlineWatch;
+  readonly watch: DeadlineTimer;
   readonly outbox: Uint8Array;
   readonly largestBlockBytes?: number | undefined;
   readonly send: (bytes: Uint8Array) => void;
@@ -51,11 +51,11 @@ export interface TransferParts {
 
 /** Sends one file to one client (RFC 1350, 2347, 2348, 2349, 7440). It owns neither the socket nor the file. */
 export class TftpTransfer {
-  readonly #parts: TransferParts;
-  readonly #terms: TransferTerms;
+  readonly #parts: TransferDeps;
+  readonly #terms: TransferParameters;
   readonly #reader: BlockReader;
   readonly #timer: RoundTripTimer;
-  readonly #result = Promise.withResolvers<TransferEnd>();
+  readonly #result = Promise.withResolvers<TransferResult>();
   readonly #startedAt: Millis;
   #window: TransferWindow;
   #isNegotiating: boolean;
@@ -69,7 +69,7 @@ export class TftpTransfer {
   #hasAck = false;
   deadline: Millis;
 
-  constructor(parts: TransferParts) {
+  constructor(parts: TransferDeps) {
     const { request, file, clock } = parts;
     this.#parts = parts;
     this.#terms = negotiateOptions(request, file.sizeBytes, parts.largestBlockBytes);
@@ -84,7 +84,7 @@ export class TftpTransfer {
   }
 
   /** Sends until the transfer completes, the client aborts or times out, or `stop` aborts. */
-  async run(stop: AbortSignal): Promise<TransferEnd> {
+  async run(stop: AbortSignal): Promise<TransferResult> {
     const onStop = () => this.#finish('aborted', 'the server is closing');
     if (stop.aborted) onStop();
     stop.addEventListener('abort', onStop, { once: true });
@@ -113,12 +113,12 @@ export class TftpTransfer {
   onDeadline(): void {
     const now = this.#parts.clock.monotonic();
     const asked = this.#terms.retransmitAfter;
-    if (now - this.#lastAckAt >= Math.max(patience, 3 * asked)) {
+    if (now - this.#lastAckAt >= Math.max(idleTimeout, 3 * asked)) {
       this.#finish('timed-out', 'the client timed out');
       return;
     }
-    if (!this.#hasAck && !this.#isNegotiating && this.#resentBlocks >= mostUnheard - 1) {
-      this.deadline = millis(this.#lastAckAt + Math.max(patience, 3 * asked));
+    if (!this.#hasAck && !this.#isNegotiating && this.#resentBlocks >= maxBlocksBeforeAck - 1) {
+      this.deadline = millis(this.#lastAckAt + Math.max(idleTimeout, 3 * asked));
       return;
     }
     this.#timer.onSilence();
@@ -132,7 +132,7 @@ export class TftpTransfer {
   }
 
   #sendAgain(now: Millis): void {
-    this.#window = sendAgain(this.#window);
+    this.#window = rewindWindow(this.#window);
     this.#sentAt = now;
     this.#advance(now);
   }
@@ -182,7 +182,7 @@ export class TftpTransfer {
   #sendSome(end: number): number {
     const { outbox } = this.#parts;
     const segmentBytes = headerBytes + this.#terms.blockSize;
-    const most = Math.min(mostSegments, Math.floor(mostSegmentBytes / segmentBytes));
+    const most = Math.min(maxSegments, Math.floor(maxSegmentBytes / segmentBytes));
     const first = this.#window.sent + 1;
     const last = Math.min(end, first + most - 1);
     let filled = 0;
@@ -218,7 +218,7 @@ export class TftpTransfer {
     );
   }
 
-  #finish(outcome: TransferEnd['outcome'], reason?: string): void {
+  #finish(outcome: TransferResult['outcome'], reason?: string): void {
     if (this.#isOver) return;
     this.#isOver = true;
     const { clock, file } = this.#parts;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { afterAck, endOfWindow, isComplete, openWindow, sendAgain, type TransferWindow } from './transfer-window.ts';
+import { afterAck, endOfWindow, isComplete, openWindow, rewindWindow, type TransferWindow } from './transfer-window.ts';
 
 /** A window whose blocks up to `sent` have been sent. */
 const windowAt = (acked: number, sent: number, size = 4): TransferWindow => ({
@@ -66,18 +66,18 @@ describe('a transfer window', () => {
     ['three copies of each block', 3],
   ])('ignores duplicate ACKs caused by %s, but resends for the next gap', (_, times) => {
     let window = windowAt(8, 12);
-    for (let left = times; left > 0; left -= 1) window = full(sendAgain(window));
+    for (let left = times; left > 0; left -= 1) window = full(rewindWindow(window));
     const echoes = Array<number>(4 * times).fill(12);
     expect(answersTo([12, ...echoes, 12], window)).toEqual([12]);
   });
 
   it('advances without resending on a duplicate ACK within the window', () => {
-    const late = full(sendAgain(windowAt(8, 12)));
+    const late = full(rewindWindow(windowAt(8, 12)));
     expect(afterAck(late, 11)).toMatchObject({ acked: 11, sent: 12, echoes: 2 });
   });
 
   it('expects no duplicate ACKs once a block after the resent range is acknowledged', () => {
-    const window = full(sendAgain(windowAt(8, 12)));
+    const window = full(rewindWindow(windowAt(8, 12)));
     expect(answersTo([12, 16, 16], window)).toEqual([16]);
   });
 

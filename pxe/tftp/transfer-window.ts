@@ -27,7 +27,7 @@ export function openWindow(sizeBytes: number, blockSize: number, windowSize: num
 const neverResent = { from: -1, to: -1, times: 0 };
 
 /** Maximum number of fast retransmissions for one gap. */
-const mostAnswers = 2;
+const maxFastRetransmits = 2;
 
 /** The last block that may be sent before the next ACK. */
 export const endOfWindow = (window: TransferWindow): number => Math.min(window.acked + window.size, window.blocks);
@@ -53,12 +53,12 @@ export function afterAck(window: TransferWindow, block: number): TransferWindow 
   if (reports > 0) return { ...after, reports: reports - 1 };
   if (echoes > 0) return { ...after, echoes: echoes - 1 };
   // Leave further retransmissions to the timer: a network that duplicates packets causes uncounted duplicate ACKs.
-  if (ahead === 0 && acked === resent.from && resent.times >= mostAnswers) return after;
-  return size === 1 ? undefined : { ...sendAgain(after), reports: Math.max(0, sent - acked - 2) };
+  if (ahead === 0 && acked === resent.from && resent.times >= maxFastRetransmits) return after;
+  return size === 1 ? undefined : { ...rewindWindow(after), reports: Math.max(0, sent - acked - 2) };
 }
 
 /** Rewinds the window to resend all unacknowledged blocks, after a gap or a timeout. */
-export const sendAgain = (window: TransferWindow): TransferWindow => ({
+export const rewindWindow = (window: TransferWindow): TransferWindow => ({
   ...window,
   sent: window.acked,
   resent: {

@@ -13,7 +13,7 @@ export const accessFilesOf = ({ name }: Pick<RackSpec, 'name'>, directory: strin
   talosconfig: join(directory, `${name}.talosconfig`),
 });
 
-export const fileInTheWay = defineFault<{ path: string }>('installer/file-in-the-way', {
+export const foreignFile = defineFault<{ path: string }>('installer/file-in-the-way', {
   kind: 'operator',
   title: ({ path }) => `${path} already exists and does not belong to this cluster`,
   state: () => 'The file was not changed.',

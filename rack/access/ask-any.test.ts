@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defineFault } from '../../core/fault.ts';
-import { askAny } from './ask-any.ts';
+import { queryAny } from './ask-any.ts';
 
 const silent = defineFault<{ name: string }>('test/ask-any-silent', {
   kind: 'environment',
@@ -13,15 +13,15 @@ const ask = async (name: string) => {
   return name;
 };
 
-describe('askAny', () => {
+describe('queryAny', () => {
   it('returns the first response even if some machines are down', async () => {
-    expect(await askAny(['dead-1', 'cp-2', 'dead-3'], ask)).toBe('cp-2');
+    expect(await queryAny(['dead-1', 'cp-2', 'dead-3'], ask)).toBe('cp-2');
   });
 
   it('throws an environment fault, not a bug, if no machine responds or the list is empty', async () => {
-    await expect(askAny(['dead-1', 'dead-2'], ask)).rejects.toMatchObject({
+    await expect(queryAny(['dead-1', 'dead-2'], ask)).rejects.toMatchObject({
       ...{ code: 'test/ask-any-silent', kind: 'environment', message: 'dead-1 does not answer' },
     });
-    await expect(askAny([], ask)).rejects.toMatchObject({ code: 'rack/nobody-to-ask', kind: 'environment' });
+    await expect(queryAny([], ask)).rejects.toMatchObject({ code: 'rack/nobody-to-ask', kind: 'environment' });
   });
 });

@@ -1,6 +1,6 @@
 import { defineFault } from '../../core/fault.ts';
 
-const nobodyToAsk = defineFault<undefined>('rack/nobody-to-ask', {
+const noControlPlaneToQuery = defineFault<undefined>('rack/nobody-to-ask', {
   kind: 'environment',
   title: () => 'There is no other control plane to query',
   state: () => 'Nothing was changed.',
@@ -12,12 +12,15 @@ const nobodyToAsk = defineFault<undefined>('rack/nobody-to-ask', {
  * Sends the same request to several equivalent machines and returns the first response, since some may be down. If all
  * fail, throws the fault of the first. Fault: `rack/nobody-to-ask` if the list is empty.
  */
-export async function askAny<Who, Answer>(those: readonly Who[], ask: (one: Who) => Promise<Answer>): Promise<Answer> {
-  const answers = those.map(ask);
+export async function queryAny<Target, Result>(
+  targets: readonly Target[],
+  query: (one: Target) => Promise<Result>,
+): Promise<Result> {
+  const results = targets.map(query);
   try {
-    return await Promise.any(answers);
+    return await Promise.any(results);
   } catch {
-    await answers[0];
-    throw nobodyToAsk(undefined);
+    await results[0];
+    throw noControlPlaneToQuery(undefined);
   }
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import type { TalosClient } from '../../talos/index.ts';
-import { askEtcd, askOwnEtcd } from './ask-etcd.ts';
+import { readEtcdMembership, readEtcdState } from './ask-etcd.ts';
 
 const { signal } = new AbortController();
 const fault = (code: string, kind: 'operator' | 'environment', title = code) =>
@@ -33,7 +33,7 @@ const machine = (
   } as unknown as () => Files,
 });
 
-describe('askEtcd', () => {
+describe('readEtcdState', () => {
   it.each<[string, Parameters<typeof machine>, object]>([
     ['is waiting for bootstrap', ['Preparing'], { kind: 'waiting' }],
     ['is restarting with existing data', ['Preparing', ['', 'member']], { kind: 'unclear' }],
@@ -61,20 +61,20 @@ describe('askEtcd', () => {
     ['runs', ['Running', [''], ['cp-1']], { kind: 'member' }],
     ['is Running and lists no members', ['Running'], { kind: 'unclear' }],
   ])('detects that etcd %s', async (_what, [state, paths, hostnames], view) => {
-    expect(await askEtcd(machine(state, paths, hostnames), signal)).toMatchObject(view);
+    expect(await readEtcdState(machine(state, paths, hostnames), signal)).toMatchObject(view);
   });
 
   it('distinguishes a bootstrapped etcd that is still pulling its image from one waiting for bootstrap', async () => {
     const image = /^pulls registry\.k8s\.io\/etcd:v3\.6\.12; last error: .*connection reset by peer/;
-    expect(await askEtcd(machine('Preparing', ['']), signal)).toEqual({
+    expect(await readEtcdState(machine('Preparing', ['']), signal)).toEqual({
       kind: 'waiting',
       isTold: false,
       says: expect.stringMatching(image) as string,
     });
     const told = machine('Preparing', [''], [], ['Bootstrap requested', 'Running pre state']);
-    expect(await askEtcd(told, signal)).toMatchObject({ kind: 'waiting', isTold: true });
+    expect(await readEtcdState(told, signal)).toMatchObject({ kind: 'waiting', isTold: true });
     const failed = machine('Failed', [''], [], ['Bootstrap requested', 'Failed to run pre stage: no image']);
-    expect(await askEtcd(failed, signal)).toEqual({
+    expect(await readEtcdState(failed, signal)).toEqual({
       kind: 'waiting',
       says: 'service failed: Failed to run pre stage: no image',
     });
@@ -82,13 +82,13 @@ describe('askEtcd', () => {
 
   it('does not treat an unreachable machine as having no data', async () => {
     const silent = machine('Preparing', fault('talos/unreachable', 'environment'));
-    await expect(askEtcd(silent, signal)).rejects.toMatchObject({ code: 'talos/unreachable' });
+    await expect(readEtcdState(silent, signal)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
 });
 
-describe('askOwnEtcd', () => {
+describe('readEtcdMembership', () => {
   const own = (status: bigint | Fault, paths: readonly string[] | Fault = ['.']) =>
-    askOwnEtcd(
+    readEtcdMembership(
       {
         listFiles: machine(undefined, paths).listFiles,
         etcdStatus: async () => {

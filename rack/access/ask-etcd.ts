@@ -21,7 +21,7 @@ export interface EtcdMember {
  * Reads the state of etcd on one control plane. It queries only the local member, because reaching the others depends
  * on addresses that may not be up yet. Talos reports Preparing while etcd waits to be bootstrapped or to join.
  */
-export async function askEtcd(
+export async function readEtcdState(
   client: Pick<TalosClient, 'services' | 'etcdMembers' | 'listFiles' | 'dmesg'>,
   signal: AbortSignal,
 ): Promise<EtcdView> {
@@ -53,17 +53,17 @@ export async function askEtcd(
 }
 
 /** A machine's etcd membership, as reported by the machine itself. */
-export type OwnEtcd =
+export type EtcdMembership =
   | { readonly kind: 'member'; readonly id: bigint }
   /** It is not a control plane, or its etcd has no data. */
   | { readonly kind: 'none' }
   | { readonly kind: 'unclear'; readonly reason: string };
 
 /** Queries a machine for its etcd member id. Talos on a worker reports the call as unsupported. */
-export async function askOwnEtcd(
+export async function readEtcdMembership(
   client: Pick<TalosClient, 'etcdStatus' | 'listFiles'>,
   signal: AbortSignal,
-): Promise<OwnEtcd> {
+): Promise<EtcdMembership> {
   try {
     const { memberId: id } = await client.etcdStatus({ signal });
     return { kind: 'member', id };

@@ -1,7 +1,7 @@
 import { Fault, type FaultView, viewOf } from '../../core/fault.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import {
-  type AuthorityCertificates,
+  type CaCertificates,
   certificateUnreadable,
   checkTalosKeys,
   type ListedCertificate,
@@ -50,7 +50,10 @@ export async function checkCertificates(
     ...(kubeconfig === undefined ? {} : { kubeconfig }),
   };
   return {
-    certificates: listCertificates(sources, clock).map((one) => ({ ...one, verdict: judge(one.daysLeft, warnDays) })),
+    certificates: listCertificates(sources, clock).map((one) => ({
+      ...one,
+      verdict: expiryVerdict(one.daysLeft, warnDays),
+    })),
     problems: [
       ...unreadableCertificates(sources).map((name) => viewOf(certificateUnreadable({ name }))),
       ...(talosconfig === undefined ? [] : problemsOf(talosconfig, authorities, clock)),
@@ -58,7 +61,7 @@ export async function checkCertificates(
   };
 }
 
-const judge = (daysLeft: number, warnDays: number): CertificateFinding['verdict'] => {
+const expiryVerdict = (daysLeft: number, warnDays: number): CertificateFinding['verdict'] => {
   if (daysLeft < 0) return 'expired';
   return daysLeft <= warnDays ? 'ends-soon' : 'good';
 };
@@ -66,7 +69,7 @@ const judge = (daysLeft: number, warnDays: number): CertificateFinding['verdict'
 /** Checks the current context, which is the one that talosctl would use. */
 function problemsOf(
   { context, contexts }: Talosconfig,
-  authorities: AuthorityCertificates | undefined,
+  authorities: CaCertificates | undefined,
   clock: Clock,
 ): FaultView[] {
   const keys = contexts.find(({ name }) => name === context)?.keys;

@@ -5,7 +5,7 @@ import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { connectTalos, type TalosClient } from '../../talos/index.ts';
 import type { ClusterSecrets } from '../memory/sealed/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
-import { askEtcdCluster, type EtcdCluster } from './etcd-cluster.ts';
+import { type EtcdCluster, queryEtcdCluster } from './etcd-cluster.ts';
 
 /** Connects to the cluster with the kubeconfig that an earlier step wrote. */
 export type UseKube = <T>(use: (kube: KubeClient) => Promise<T>) => Promise<T>;
@@ -72,7 +72,7 @@ export function clusterAccess({
   };
   return {
     talos,
-    etcdCluster: (entries, signal) => askEtcdCluster(entries, talos, signal, controlPlanes),
+    etcdCluster: (entries, signal) => queryEtcdCluster(entries, talos, signal, controlPlanes),
     kube: (use) => withKube(undefined, use),
     kubeAt: ({ address }, use) => withKube(`https://${address}:6443`, use),
   };

@@ -5,7 +5,7 @@ import { seconds } from '../../core/values/millis.ts';
 import { KubeStore } from '../../simulator/kubernetes/objects/kube-store.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { clusterClaim } from './cluster-lock.ts';
+import { clusterLock } from './cluster-lock.ts';
 
 const never = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
@@ -19,8 +19,8 @@ function site() {
     get: async (apiVersion, kind, name, namespace) => store.find(apiVersion, kind, name, namespace),
     apply: async (object) => store.apply(store.kind(object.apiVersion, object.kind), object, { manager: 'rackwright' }),
   };
-  const claimOf = (own: string, its: Clock = clock, more: Partial<Parameters<typeof clusterClaim>[0]> = {}) =>
-    clusterClaim({ kube: (use) => use(client as KubeClient), clock: its, own, ...more });
+  const claimOf = (own: string, its: Clock = clock, more: Partial<Parameters<typeof clusterLock>[0]> = {}) =>
+    clusterLock({ kube: (use) => use(client as KubeClient), clock: its, own, ...more });
   return { clock, claimOf, one: claimOf('one'), other: claimOf('other') };
 }
 

@@ -13,18 +13,18 @@ interface Lease extends KubeObject {
 /** Lease annotation with the holder's process id, as returned by `Processes`. */
 const processKey = 'rackwright.dev/process';
 
-const place = {
+const leaseRef = {
   apiVersion: 'coordination.k8s.io/v1',
   kind: 'Lease',
   metadata: { name: 'rackwright', namespace: 'kube-system' },
 } as const;
 
-const renewEvery: Millis = seconds(10);
+const renewInterval: Millis = seconds(10);
 /** A Lease that is not renewed for this long, while the API is reachable, has expired. */
-const silentSpan: Millis = seconds(40);
-const releaseWithin: Millis = seconds(3);
+const leaseDuration: Millis = seconds(40);
+const releaseTimeout: Millis = seconds(3);
 
-const clusterClaimed = defineFault<{ by: string }>('rack/cluster-claimed', {
+const clusterLocked = defineFault<{ by: string }>('rack/cluster-claimed', {
   kind: 'operator',
   exitCode: 5,
   title: ({ by }) => `The cluster is locked by ${by}`,
@@ -34,7 +34,7 @@ const clusterClaimed = defineFault<{ by: string }>('rack/cluster-claimed', {
 });
 
 /** The cluster lock: the right to take machines down, held by one run at a time across all hosts. */
-export interface ClusterClaim {
+export interface ClusterLock {
   /** Acquires the lock. It must precede every step that changes the cluster. */
   readonly step: Step;
   /** Verifies the lock right before a machine goes down, because a suspended host may have lost it. */
@@ -49,7 +49,7 @@ export interface ClusterClaim {
  * different hosts are never compared: expiry is detected by watching for renewals, unless the holder is a process on
  * this host that has exited.
  */
-export function clusterClaim({
+export function clusterLock({
   kube,
   clock,
   own,
@@ -63,7 +63,7 @@ export function clusterClaim({
   readonly processes?: Processes | undefined;
   /** Called with a warning when the lock is taken over from another holder. */
   readonly tell?: (reason: string) => void;
-}): ClusterClaim {
+}): ClusterLock {
   const ended = new AbortController();
   let renewing: Promise<void> | undefined;
   /** The other holder's last renewal, and when this run first saw it. */
@@ -71,7 +71,7 @@ export function clusterClaim({
 
   const read = (signal?: AbortSignal): Promise<Lease | undefined> =>
     kube((client) =>
-      client.get(place.apiVersion, place.kind, place.metadata.name, place.metadata.namespace, signal),
+      client.get(leaseRef.apiVersion, leaseRef.kind, leaseRef.metadata.name, leaseRef.metadata.namespace, signal),
     ).catch((thrown: unknown) => {
       // The holder could not renew during an API outage either, so restart the expiry timer.
       other = undefined;
@@ -81,15 +81,18 @@ export function clusterClaim({
     kube((client) => {
       const { resourceVersion } = before?.metadata ?? {};
       const version = resourceVersion === undefined ? {} : { resourceVersion };
-      return client.apply({ ...place, ...spec, metadata: { ...metadata, ...place.metadata, ...version } }, signal);
+      return client.apply(
+        { ...leaseRef, ...spec, metadata: { ...metadata, ...leaseRef.metadata, ...version } },
+        signal,
+      );
     });
-  const claim = async () => {
+  const buildLease = async () => {
     const process = await processes?.own();
     return {
-      metadata: { ...place.metadata, ...(process === undefined ? {} : { annotations: { [processKey]: process } }) },
+      metadata: { ...leaseRef.metadata, ...(process === undefined ? {} : { annotations: { [processKey]: process } }) },
       spec: {
         holderIdentity: own,
-        leaseDurationSeconds: silentSpan / 1000,
+        leaseDurationSeconds: leaseDuration / 1000,
         // Kubernetes requires microsecond precision here.
         renewTime: clock.now().toISOString().replace('Z', '000Z'),
       },
@@ -101,9 +104,10 @@ export function clusterClaim({
   };
   const renew = async () => {
     while (!ended.signal.aborted) {
-      await clock.sleep(renewEvery, ended.signal);
+      await clock.sleep(renewInterval, ended.signal);
       const lease = await read(ended.signal).catch(() => undefined);
-      if (lease?.spec?.holderIdentity === own) await write(lease, await claim(), ended.signal).catch(() => undefined);
+      if (lease?.spec?.holderIdentity === own)
+        await write(lease, await buildLease(), ended.signal).catch(() => undefined);
     }
   };
 
@@ -119,14 +123,14 @@ export function clusterClaim({
         if (by === own) return done;
         if (lease === undefined || by === undefined) return todo('the lock is free', { found: lease });
         if (await hasEnded(lease)) return todo(`lock holder ${by} has exited`, { found: lease });
-        if (other !== undefined && other.renewed !== renewed) throw clusterClaimed({ by });
+        if (other !== undefined && other.renewed !== renewed) throw clusterLocked({ by });
         other ??= { renewed, since: clock.monotonic() };
-        if (clock.monotonic() - other.since >= silentSpan)
+        if (clock.monotonic() - other.since >= leaseDuration)
           return todo(`the Lease held by ${by} has expired`, { found: lease });
         return blocked(`locked by ${by}; waiting for the Lease to be renewed or to expire`);
       },
       async apply(found, signal) {
-        await write(found, await claim(), signal);
+        await write(found, await buildLease(), signal);
         const { holderIdentity: by } = found?.spec ?? {};
         if (by !== undefined) tell(`${by} exited without releasing the cluster lock; this run has taken it over.`);
         renewing ??= renew();
@@ -142,14 +146,14 @@ export function clusterClaim({
         if (by === own) return pass;
         // A dry run does not acquire the lock.
         if (renewing === undefined) return by === undefined ? pass : wait(`the cluster is locked by ${by}`);
-        return stop(clusterClaimed({ by: by ?? 'another run' }));
+        return stop(clusterLocked({ by: by ?? 'another run' }));
       },
     },
     async release() {
       ended.abort();
       await renewing;
       if (renewing === undefined) return;
-      const signal = AbortSignal.timeout(releaseWithin);
+      const signal = AbortSignal.timeout(releaseTimeout);
       const lease = await read(signal).catch(() => undefined);
       if (lease?.spec?.holderIdentity === own) await write(lease, {}, signal).catch(() => undefined);
     },

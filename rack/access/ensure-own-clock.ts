@@ -1,7 +1,7 @@
 import { defineFault } from '../../core/fault.ts';
 import type { HostClock } from '../../core/ports.ts';
 
-const clockUnset = defineFault('installer/own-clock-unset', {
+const clockNotSynchronized = defineFault('installer/own-clock-unset', {
   kind: 'operator',
   exitCode: 3,
   title: () => 'No certificate was issued: the clock of this host is not synchronized',
@@ -14,6 +14,6 @@ const clockUnset = defineFault('installer/own-clock-unset', {
  * Checks the system clock before a certificate is issued offline, with no other time source. Fault:
  * `installer/own-clock-unset`.
  */
-export async function ensureOwnClock(host: HostClock): Promise<void> {
-  if ((await host.isClockSynchronized()) === false) throw clockUnset({});
+export async function ensureClockSynchronized(host: HostClock): Promise<void> {
+  if ((await host.isClockSynchronized()) === false) throw clockNotSynchronized({});
 }

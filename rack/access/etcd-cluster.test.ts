@@ -4,11 +4,11 @@ import { Fault } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { talosFailed } from '../../talos/wire/talos-faults.ts';
 import {
-  type AskTalos,
-  askEtcdCluster,
+  deadMemberRemovalBlocker,
   type EtcdCluster,
-  reasonNotToForget,
-  reasonNotToRemove,
+  queryEtcdCluster,
+  removalBlocker,
+  type UseEtcdClient,
 } from './etcd-cluster.ts';
 
 const { signal } = new AbortController();
@@ -48,7 +48,7 @@ const silent = new Fault({
   places: [],
 });
 const asking =
-  (nodes: Readonly<Record<string, Node>>): AskTalos =>
+  (nodes: Readonly<Record<string, Node>>): UseEtcdClient =>
   async (entry, use) => {
     const {
       sees = names,
@@ -76,9 +76,9 @@ const asking =
     });
   };
 
-describe('askEtcdCluster', () => {
+describe('queryEtcdCluster', () => {
   it('reports no problems when all members respond, agree, vote and have a leader', async () => {
-    const cluster = await askEtcdCluster(entries(names), asking({}), signal);
+    const cluster = await queryEtcdCluster(entries(names), asking({}), signal);
     expect(cluster.problems).toEqual([]);
     expect(cluster.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
       names.map((name) => [name, true]),
@@ -102,20 +102,24 @@ describe('askEtcdCluster', () => {
       /old-9 is not a control plane/,
     ],
   ])('reports the problem when %s', async (_what, nodes, problem) => {
-    const { problems } = await askEtcdCluster(entries(names), asking(nodes), signal);
+    const { problems } = await queryEtcdCluster(entries(names), asking(nodes), signal);
     expect(problems.join('; ')).toMatch(problem);
   });
 
   it('ignores an unreachable control plane that is not a member', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2'] }]));
-    const { problems } = await askEtcdCluster(entries(names), asking({ ...nodes, 'cp-3': { isSilent: true } }), signal);
+    const { problems } = await queryEtcdCluster(
+      entries(names),
+      asking({ ...nodes, 'cp-3': { isSilent: true } }),
+      signal,
+    );
     expect(problems).toEqual([]);
   });
 
   it('distinguishes a live member from a dead one with the same name by id', async () => {
     const sees = ['cp-1!', ...names];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
-    const { members, problems } = await askEtcdCluster(entries(names), asking(nodes), signal);
+    const { members, problems } = await queryEtcdCluster(entries(names), asking(nodes), signal);
     expect(members.map(({ id, isHealthy }) => [id, isHealthy])).toEqual([
       [101n, false],
       [1n, true],
@@ -128,22 +132,22 @@ describe('askEtcdCluster', () => {
   it('treats membership as uncertain when etcd names differ from machine names', async () => {
     const sees = ['talos-1', 'talos-2', 'talos-3'];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
-    const { doubts } = await askEtcdCluster(entries(names), asking(nodes), signal);
+    const { doubts } = await queryEtcdCluster(entries(names), asking(nodes), signal);
     expect(doubts[0]).toBe('cp-1 is named talos-1 in etcd, which is not a control plane in the rack file');
   });
 
   it('also queries a control plane that has joined since, and recognises it', async () => {
     const some = entries(['cp-1', 'cp-2']);
-    const well = await askEtcdCluster(some, asking({}), signal, entries(names));
+    const well = await queryEtcdCluster(some, asking({}), signal, entries(names));
     expect(well.problems).toEqual([]);
     expect(well.members.every(({ isHealthy }) => isHealthy)).toBe(true);
-    const ill = await askEtcdCluster(some, asking({ 'cp-3': { isSilent: true } }), signal, entries(names));
+    const ill = await queryEtcdCluster(some, asking({ 'cp-3': { isSilent: true } }), signal, entries(names));
     expect(ill.problems).toEqual(['10.0.0.9 did not answer']);
   });
 
   it('identifies an unstarted, unnamed member by its address', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2', '+3?'] }]));
-    const { members, doubts } = await askEtcdCluster(
+    const { members, doubts } = await queryEtcdCluster(
       entries(names),
       asking({ ...nodes, 'cp-3': { isSilent: true } }),
       signal,
@@ -154,24 +158,24 @@ describe('askEtcdCluster', () => {
 
   it('reports an unknown learner as unnamed and blocks removals', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: [...names, '+9?'] }]));
-    const found = await askEtcdCluster(entries(names), asking(nodes), signal);
+    const found = await queryEtcdCluster(entries(names), asking(nodes), signal);
     expect(found.problems).toContain('an unnamed member is still a learner');
-    expect(reasonNotToRemove(found, 3n)).toBe('an unnamed member is not a control plane in the rack file');
+    expect(removalBlocker(found, 3n)).toBe('an unnamed member is not a control plane in the rack file');
   });
 
   it('takes the member list from a member without quorum and marks it unhealthy', async () => {
     const others = { 'cp-2': { isSilent: true }, 'cp-3': { isSilent: true } };
-    const found = await askEtcdCluster(entries(names), asking({ 'cp-1': { isAlone: true }, ...others }), signal);
+    const found = await queryEtcdCluster(entries(names), asking({ 'cp-1': { isAlone: true }, ...others }), signal);
     expect(found.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
       names.map((name) => [name, false]),
     );
     expect(found.problems[0]).toMatch(/etcd on cp-1 fails requests that need quorum/);
-    expect(reasonNotToForget(found, 2n)).toMatch(/only 0 of 3 members are healthy/);
+    expect(deadMemberRemovalBlocker(found, 2n)).toMatch(/only 0 of 3 members are healthy/);
   });
 
   it('reports lost quorum when a member only responds that it has no leader', async () => {
     const noLeader = talosFailed({ at: '10.99.0.11:50000', call: 'EtcdMemberList', reason: 'etcdserver: no leader' });
-    const found = await askEtcdCluster(entries(['cp-1']), () => Promise.reject(noLeader), signal);
+    const found = await queryEtcdCluster(entries(['cp-1']), () => Promise.reject(noLeader), signal);
     expect(found).toMatchObject({
       members: [],
       isLeaderless: true,
@@ -181,7 +185,7 @@ describe('askEtcdCluster', () => {
 
   it('has no members when no control plane responds', async () => {
     const all = Object.fromEntries(names.map((name) => [name, { isSilent: true }]));
-    expect(await askEtcdCluster(entries(names), asking(all), signal)).toMatchObject({ members: [] });
+    expect(await queryEtcdCluster(entries(names), asking(all), signal)).toMatchObject({ members: [] });
   });
 });
 
@@ -197,7 +201,7 @@ const cluster = (...states: string[]): EtcdCluster => ({
   doubts: [],
 });
 
-describe('reasonNotToRemove', () => {
+describe('removalBlocker', () => {
   it.each<[string, EtcdCluster, string, RegExp | undefined]>([
     ['a healthy one of three', cluster('up', 'up', 'up'), 'cp-3', undefined],
     ['the dead one of three', cluster('up', 'up', 'dead'), 'cp-3', undefined],
@@ -211,7 +215,7 @@ describe('reasonNotToRemove', () => {
     ['one while another is joining', cluster('up', 'up', 'learner'), 'cp-1', /cp-3 is still joining/],
     ['the joining one', cluster('up', 'up', 'learner'), 'cp-3', undefined],
   ])('evaluates removing %s', (_what, before, name, reason) => {
-    const found = reasonNotToRemove(before, idOf(name));
+    const found = removalBlocker(before, idOf(name));
     if (reason === undefined) expect(found).toBeUndefined();
     else expect(found).toMatch(reason);
   });
@@ -219,11 +223,11 @@ describe('reasonNotToRemove', () => {
   it('counts a dead member with the same name as a live one', () => {
     const double = { ...cluster('up', 'dead', 'up') };
     const members = double.members.map((member) => (member.id === 2n ? { ...member, hostname: 'cp-1' } : member));
-    expect(reasonNotToRemove({ ...double, members }, 3n)).toMatch(/only 1 would be healthy/);
+    expect(removalBlocker({ ...double, members }, 3n)).toMatch(/only 1 would be healthy/);
   });
 
   it('blocks all removals while membership is uncertain', () => {
-    expect(reasonNotToRemove({ ...cluster('up', 'up', 'up'), doubts: ['the member lists differ'] }, 1n)).toBe(
+    expect(removalBlocker({ ...cluster('up', 'up', 'up'), doubts: ['the member lists differ'] }, 1n)).toBe(
       'the member lists differ',
     );
   });
@@ -233,7 +237,7 @@ describe('reasonNotToRemove', () => {
     const property = fc.property(states, fc.nat({ max: 8 }), (all, pick) => {
       const before = cluster(...all);
       const name = `cp-${(pick % all.length) + 1}`;
-      if (reasonNotToRemove(before, idOf(name)) !== undefined) return;
+      if (removalBlocker(before, idOf(name)) !== undefined) return;
       const voters = before.members.filter(({ isLearner }) => !isLearner);
       const left = voters.filter(({ hostname }) => hostname !== name);
       const healthy = (some: typeof voters) => some.filter(({ isHealthy }) => isHealthy).length;
@@ -244,7 +248,7 @@ describe('reasonNotToRemove', () => {
   });
 });
 
-describe('reasonNotToForget', () => {
+describe('deadMemberRemovalBlocker', () => {
   it.each<[string, EtcdCluster, string, RegExp | undefined]>([
     ['the dead one of three', cluster('up', 'up', 'dead'), 'cp-3', undefined],
     ['the dead one of five', cluster('up', 'up', 'up', 'up', 'dead'), 'cp-5', undefined],
@@ -253,7 +257,7 @@ describe('reasonNotToForget', () => {
     ['the only one', cluster('dead'), 'cp-1', /last member/],
     ['a dead one while another is joining', cluster('up', 'up', 'dead', 'learner'), 'cp-3', /cp-4 is still joining/],
   ])('evaluates removing %s', (_what, before, name, reason) => {
-    const found = reasonNotToForget(before, idOf(name));
+    const found = deadMemberRemovalBlocker(before, idOf(name));
     if (reason === undefined) expect(found).toBeUndefined();
     else expect(found).toMatch(reason);
   });
@@ -261,7 +265,7 @@ describe('reasonNotToForget', () => {
   it('allows removing the second member of the same dead machine', () => {
     const double = cluster('up', 'up', 'up', 'up', 'dead', 'dead');
     const members = double.members.map((member) => (member.id === 6n ? { ...member, hostname: 'cp-5' } : member));
-    expect(reasonNotToForget({ ...double, members }, 5n)).toBeUndefined();
+    expect(deadMemberRemovalBlocker({ ...double, members }, 5n)).toBeUndefined();
   });
 
   it('never allows a removal while another member is unhealthy or reasonNotToRemove objects', () => {
@@ -269,8 +273,8 @@ describe('reasonNotToForget', () => {
     const property = fc.property(states, fc.nat({ max: 8 }), (all, pick) => {
       const before = cluster(...all);
       const id = BigInt((pick % all.length) + 1);
-      if (reasonNotToForget(before, id) !== undefined) return;
-      expect(reasonNotToRemove(before, id)).toBeUndefined();
+      if (deadMemberRemovalBlocker(before, id) !== undefined) return;
+      expect(removalBlocker(before, id)).toBeUndefined();
       expect(before.members.every((member) => member.id === id || member.isHealthy)).toBe(true);
     });
     fc.assert(property);

@@ -25,7 +25,7 @@ export interface EtcdClusterMember {
   readonly isTold: boolean;
 }
 
-export type AskTalos = <T>(entry: MachineSpec, use: (client: EtcdClient) => Promise<T>) => Promise<T>;
+export type UseEtcdClient = <T>(entry: MachineSpec, use: (client: EtcdClient) => Promise<T>) => Promise<T>;
 type EtcdClient = Pick<TalosClient, 'etcdMembers' | 'etcdStatus' | 'etcdAlarms'>;
 
 /**
@@ -33,28 +33,30 @@ type EtcdClient = Pick<TalosClient, 'etcdMembers' | 'etcdStatus' | 'etcdAlarms'>
  * because a dead and a live member can share a name. `known` lists all control planes in the rack file; those that
  * appear as members are queried too.
  */
-export async function askEtcdCluster(
+export async function queryEtcdCluster(
   controlPlanes: readonly MachineSpec[],
-  talos: AskTalos,
+  talos: UseEtcdClient,
   signal: AbortSignal,
   known: readonly MachineSpec[] = controlPlanes,
 ): Promise<EtcdCluster> {
-  const views = await askAll(controlPlanes, talos, signal);
+  const views = await queryMembers(controlPlanes, talos, signal);
   const listed = views.flatMap(({ members = [] }) => members);
   const asked = new Set(controlPlanes.map(({ name }) => name));
-  const others = known.filter((entry) => !asked.has(entry.name) && listed.some((member) => mayBe(member, entry)));
-  return describe([...views, ...(await askAll(others, talos, signal))], known);
+  const others = known.filter(
+    (entry) => !asked.has(entry.name) && listed.some((member) => matchesMachine(member, entry)),
+  );
+  return describe([...views, ...(await queryMembers(others, talos, signal))], known);
 }
 
-/** Like `askEtcdCluster`, but skips a machine known to be down. It counts as unhealthy without adding a problem. */
-export async function askEtcdWithout(
+/** Like `queryEtcdCluster`, but skips a machine known to be down. It counts as unhealthy without adding a problem. */
+export async function queryEtcdClusterWithout(
   name: string,
   controlPlanes: readonly MachineSpec[],
-  talos: AskTalos,
+  talos: UseEtcdClient,
   signal: AbortSignal,
 ): Promise<EtcdCluster> {
   const others = controlPlanes.filter((entry) => entry.name !== name);
-  return describe(await askAll(others, talos, signal), controlPlanes);
+  return describe(await queryMembers(others, talos, signal), controlPlanes);
 }
 
 type Member = Awaited<ReturnType<EtcdClient['etcdMembers']>>[number];
@@ -66,7 +68,7 @@ interface View {
   readonly isLeaderless?: boolean;
 }
 
-const askAll = (entries: readonly MachineSpec[], talos: AskTalos, signal: AbortSignal): Promise<View[]> =>
+const queryMembers = (entries: readonly MachineSpec[], talos: UseEtcdClient, signal: AbortSignal): Promise<View[]> =>
   Promise.all(
     entries.map((entry) =>
       talos(entry, async (client): Promise<View> => {
@@ -94,7 +96,7 @@ const askAll = (entries: readonly MachineSpec[], talos: AskTalos, signal: AbortS
   );
 
 /** Label for an unstarted member whose address matches no machine. */
-const nameless = 'an unnamed member';
+const unnamedMember = 'an unnamed member';
 
 const problemsOf = ({ leader, errors }: Awaited<ReturnType<EtcdClient['etcdStatus']>>): readonly string[] => [
   ...(leader === undefined ? ['has no leader'] : []),
@@ -114,22 +116,24 @@ function describe(views: readonly View[], known: readonly MachineSpec[]): EtcdCl
       .join();
   const viewOf = (member: Member) => views.find(({ id }) => id === member.id);
   const nameOf = (member: Member) =>
-    (viewOf(member)?.entry.name ?? known.find((entry) => mayBe(member, entry))?.name ?? member.hostname) || nameless;
-  const isMember = ({ id, entry }: View) => first.some((one) => (id === undefined ? mayBe(one, entry) : one.id === id));
+    (viewOf(member)?.entry.name ?? known.find((entry) => matchesMachine(member, entry))?.name ?? member.hostname) ||
+    unnamedMember;
+  const isMember = ({ id, entry }: View) =>
+    first.some((one) => (id === undefined ? matchesMachine(one, entry) : one.id === id));
   const doubts = [
     ...(others.every((one) => listOf(one) === listOf(first)) ? [] : ['etcd members disagree on the member list']),
     ...first.flatMap((member) => {
       const { hostname } = member;
-      const told = viewOf(member)?.entry.name;
-      if (told !== undefined && hostname !== '' && hostname !== told) {
-        return [`${told} is named ${hostname} in etcd, which is not a control plane in the rack file`];
+      const confirmedName = viewOf(member)?.entry.name;
+      if (confirmedName !== undefined && hostname !== '' && hostname !== confirmedName) {
+        return [`${confirmedName} is named ${hostname} in etcd, which is not a control plane in the rack file`];
       }
-      if (told !== undefined || known.some((entry) => mayBe(member, entry))) return [];
-      return [`${hostname || nameless} is not a control plane in the rack file`];
+      if (confirmedName !== undefined || known.some((entry) => matchesMachine(member, entry))) return [];
+      return [`${hostname || unnamedMember} is not a control plane in the rack file`];
     }),
   ];
-  const isDouble = (member: Member) =>
-    viewOf(member) === undefined && views.some(({ id, entry }) => id !== undefined && mayBe(member, entry));
+  const isDuplicate = (member: Member) =>
+    viewOf(member) === undefined && views.some(({ id, entry }) => id !== undefined && matchesMachine(member, entry));
   return {
     members: first.map((member) => ({
       id: member.id,
@@ -142,7 +146,7 @@ function describe(views: readonly View[], known: readonly MachineSpec[]): EtcdCl
       ...views.filter(isMember).flatMap(({ problems }) => problems),
       ...doubts,
       ...first.filter(({ isLearner }) => isLearner).map((member) => `${nameOf(member)} is still a learner`),
-      ...first.filter(isDouble).map((member) => `${nameOf(member)} has two etcd members, and only one responds`),
+      ...first.filter(isDuplicate).map((member) => `${nameOf(member)} has two etcd members, and only one responds`),
     ],
     doubts,
   };
@@ -152,7 +156,7 @@ function describe(views: readonly View[], known: readonly MachineSpec[]): EtcdCl
  * Matches a member list entry to a machine, without the machine's confirmation. An unstarted member has no name, so it
  * is matched by peer URL.
  */
-function mayBe({ hostname, peerUrls }: Member, { name, address }: MachineSpec): boolean {
+function matchesMachine({ hostname, peerUrls }: Member, { name, address }: MachineSpec): boolean {
   if (hostname !== '') return hostname === name;
   return peerUrls.some((url) => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') === address);
 }
@@ -161,7 +165,7 @@ function mayBe({ hostname, peerUrls }: Member, { name, address }: MachineSpec): 
  * Why this member cannot be removed now; `undefined` if it can. The removal itself needs quorum among the current
  * voters, and the remaining members need quorum afterwards.
  */
-export function reasonNotToRemove({ members, doubts }: EtcdCluster, id: bigint): string | undefined {
+export function removalBlocker({ members, doubts }: EtcdCluster, id: bigint): string | undefined {
   const [doubt] = doubts;
   if (doubt !== undefined) return doubt;
   const voters = members.filter(({ isLearner }) => !isLearner);
@@ -171,28 +175,30 @@ export function reasonNotToRemove({ members, doubts }: EtcdCluster, id: bigint):
   const learner = members.find((member) => member.isLearner && member.id !== id);
   if (learner !== undefined) return `${learner.hostname} is still joining`;
   if (remaining.length === 0) return 'it is the last member of etcd';
-  if (healthy.length < majorityOf(voters.length)) {
-    return `only ${healthy.length} of ${voters.length} members are healthy, and quorum is ${majorityOf(voters.length)}`;
+  if (healthy.length < quorumOf(voters.length)) {
+    return `only ${healthy.length} of ${voters.length} members are healthy, and quorum is ${quorumOf(voters.length)}`;
   }
-  if (able.length < majorityOf(remaining.length)) {
+  if (able.length < quorumOf(remaining.length)) {
     return `of ${plural(remaining.length, 'remaining member')}, only ${able.length} would be healthy`;
   }
   return undefined;
 }
 
 /**
- * Why the member of an unreachable machine cannot be removed now. In addition to `reasonNotToRemove`, every other
+ * Why the member of an unreachable machine cannot be removed now. In addition to `removalBlocker`, every other
  * machine's member must be healthy, since otherwise more than one machine is failing.
  */
-export function reasonNotToForget(cluster: EtcdCluster, id: bigint): string | undefined {
-  const reason = reasonNotToRemove(cluster, id);
+export function deadMemberRemovalBlocker(cluster: EtcdCluster, id: bigint): string | undefined {
+  const reason = removalBlocker(cluster, id);
   if (reason !== undefined) return reason;
   const { members } = cluster;
   const name = members.find((member) => member.id === id)?.hostname;
-  const ill = members
+  const unhealthy = members
     .filter(({ hostname, isHealthy }) => !isHealthy && hostname !== name)
     .map(({ hostname }) => hostname);
-  return ill.length === 0 ? undefined : `${ill.join(', ')} ${ill.length === 1 ? 'is' : 'are'} also unhealthy`;
+  return unhealthy.length === 0
+    ? undefined
+    : `${unhealthy.join(', ')} ${unhealthy.length === 1 ? 'is' : 'are'} also unhealthy`;
 }
 
-const majorityOf = (count: number) => Math.floor(count / 2) + 1;
+const quorumOf = (count: number) => Math.floor(count / 2) + 1;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
 import { millis } from '../../core/values/millis.ts';
 import type { ClusterAccess } from './cluster-access.ts';
-import { Glance } from './read-cache.ts';
+import { ReadCache } from './read-cache.ts';
 
 function site() {
   const asked: string[] = [];
@@ -17,7 +17,7 @@ function site() {
     apply: () => answer('write'),
     askService: () => answer('service'),
   } as unknown as KubeClient;
-  const glance = new Glance({ monotonic: () => millis(time.now) });
+  const glance = new ReadCache({ monotonic: () => millis(time.now) });
   const { kube } = glance.cluster({ kube: (use) => use(client) } as ClusterAccess);
   return { asked, time, glance, kube };
 }

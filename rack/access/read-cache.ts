@@ -2,23 +2,23 @@ import { digText, type KubeClient } from '../../cluster/index.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import type { Look } from '../machines/choosing/find-machine.ts';
-import { fewAtOnce } from '../machines/few-at-once.ts';
+import type { InspectAddress } from '../machines/choosing/find-machine.ts';
+import { limitConcurrency } from '../machines/few-at-once.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 
 /** Cache lifetime for Service responses. Callers that poll must see changes: LINSTOR is polled every five seconds. */
-const serviceAge: Millis = seconds(2);
+const serviceTtl: Millis = seconds(2);
 /**
  * Cache lifetime for cluster members. They were read right before planning, which takes this long in the largest rack.
  */
-const memberAge: Millis = seconds(60);
+const memberTtl: Millis = seconds(60);
 
 /**
  * A read cache for evaluating many steps at once, in a plan that is only displayed. Each gate does its own reads, so a
  * thousand gates would each list a thousand nodes; inside `during` they share responses. Outside it nothing is cached,
  * so no effect depends on stale data.
  */
-export class Glance {
+export class ReadCache {
   readonly #clock: Pick<Clock, 'monotonic'>;
   #answers: Map<string, Promise<unknown>> | undefined;
 
@@ -37,9 +37,9 @@ export class Glance {
   }
 
   /** Wraps a machine reader with the cache. */
-  machines(look: Look): Look {
+  machines(look: InspectAddress): InspectAddress {
     const last = new Map<string, { readonly at: Millis; readonly seen: TalosObservation }>();
-    const read: Look = async (address, signal) => {
+    const read: InspectAddress = async (address, signal) => {
       last.delete(address);
       const seen = await look(address, signal);
       if (seen.mode === 'configured') last.set(address, { at: this.#clock.monotonic(), seen });
@@ -48,7 +48,7 @@ export class Glance {
     return async (address, signal) => {
       if (this.#answers === undefined) return read(address, signal);
       const known = last.get(address);
-      if (known !== undefined && this.#clock.monotonic() - known.at < memberAge) return known.seen;
+      if (known !== undefined && this.#clock.monotonic() - known.at < memberTtl) return known.seen;
       return this.#share(['machine', address], () => read(address, signal));
     };
   }
@@ -63,7 +63,7 @@ export class Glance {
 
   /** Wraps the cluster clients with the cache. */
   cluster(access: ClusterAccess): ClusterAccess {
-    const inTurn = fewAtOnce();
+    const inTurn = limitConcurrency();
     return {
       ...access,
       talos: (entry, use) =>
@@ -98,7 +98,7 @@ export class Glance {
         return client.apply(object, signal).finally(() => this.#answers?.delete(key));
       },
       askService: (service, signal) =>
-        this.#share([service, Math.floor(this.#clock.monotonic() / serviceAge)], () =>
+        this.#share([service, Math.floor(this.#clock.monotonic() / serviceTtl)], () =>
           client.askService(service, signal),
         ),
     };

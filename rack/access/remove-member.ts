@@ -1,9 +1,9 @@
 import { defineFault, type Fault, faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { askAny } from './ask-any.ts';
+import { queryAny } from './ask-any.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 
-const etcdOutOfReach = defineFault<{ asked: string }>('agent/etcd-out-of-reach', {
+const etcdUnreachable = defineFault<{ asked: string }>('agent/etcd-out-of-reach', {
   kind: 'operator',
   exitCode: 3,
   title: ({ asked }) => `Talos on ${asked} cannot reach the etcd members, so it cannot remove one`,
@@ -16,7 +16,7 @@ const etcdOutOfReach = defineFault<{ asked: string }>('agent/etcd-out-of-reach',
  * Whether a call hung on an otherwise reachable machine, which means that Talos is looking for etcd at an address where
  * it does not listen.
  */
-export const isOutOfReach = ({ code }: Pick<Fault, 'code'>): boolean => code === 'talos/unreachable';
+export const isEtcdUnreachable = ({ code }: Pick<Fault, 'code'>): boolean => code === 'talos/unreachable';
 
 /**
  * Removes an etcd member through any of these control planes. It uses the id, because a live member may have the same
@@ -32,8 +32,8 @@ export async function removeMember(
       faults.push(faultFrom(thrown));
       throw thrown;
     });
-  await askAny(by, ask).catch((thrown: unknown) => {
-    if (faults.length === 0 || signal.aborted || !faults.every(isOutOfReach)) throw thrown;
-    throw etcdOutOfReach({ asked: by.map(({ name }) => name).join(', ') }, { cause: thrown });
+  await queryAny(by, ask).catch((thrown: unknown) => {
+    if (faults.length === 0 || signal.aborted || !faults.every(isEtcdUnreachable)) throw thrown;
+    throw etcdUnreachable({ asked: by.map(({ name }) => name).join(', ') }, { cause: thrown });
   });
 }

@@ -16,7 +16,7 @@ import {
 import { ensureNoRotation, trustingBoth } from '../memory/sealed/ca-rotation.ts';
 import type { ClusterSecrets } from '../memory/sealed/cluster-secrets.ts';
 import { noSecrets } from '../memory/sealed/secrets-faults.ts';
-import { fileInTheWay } from './access-files.ts';
+import { foreignFile } from './access-files.ts';
 
 interface AccessPorts {
   readonly files: Pick<Files, 'readText' | 'mode' | 'writeAtomically'>;
@@ -32,7 +32,7 @@ interface AccessRequest {
   readonly hours: number;
 }
 
-const fileThere = defineFault<{ path: string }>('installer/file-there', {
+const fileExists = defineFault<{ path: string }>('installer/file-there', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path }) => `${path} already exists`,
@@ -40,7 +40,7 @@ const fileThere = defineFault<{ path: string }>('installer/file-there', {
   remedy: () => 'Choose another file name: existing files are never overwritten.',
 });
 
-const secretsThere = defineFault<{ path: string }>('installer/secrets-there', {
+const secretsExist = defineFault<{ path: string }>('installer/secrets-there', {
   kind: 'operator',
   exitCode: 3,
   title: ({ path }) => `${path} already contains cluster secrets`,
@@ -56,7 +56,7 @@ export async function writeTalosconfig(
   { spec, secrets, path, hours, roles }: AccessRequest & { roles: readonly TalosRole[] },
   ports: AccessPorts,
 ): Promise<string> {
-  const keys = await createClientKeys(await openedOf(spec, secrets), { roles, hours }, ports);
+  const keys = await createClientKeys(await decryptSecrets(spec, secrets), { roles, hours }, ports);
   const endpoints = spec.machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address);
   const existing = (await ports.files.readText(path)) ?? '';
   const { text, context } = mergeTalosconfig(existing, { cluster: spec.name, endpoints, keys });
@@ -69,9 +69,9 @@ export async function writeKubeconfig(
   { spec, secrets, path, hours }: AccessRequest,
   ports: AccessPorts,
 ): Promise<void> {
-  const opened = await openedOf(spec, secrets);
+  const opened = await decryptSecrets(spec, secrets);
   const existing = await ports.files.readText(path);
-  if (existing !== undefined && !isKubeconfigOf(existing, opened.kubernetesCa.crt)) throw fileInTheWay({ path });
+  if (existing !== undefined && !isKubeconfigOf(existing, opened.kubernetesCa.crt)) throw foreignFile({ path });
   const endpoint = `https://${spec.network.vip}:6443`;
   const text = await createAdminKubeconfig(opened, { cluster: spec.name, endpoint, hours }, ports);
   await ports.files.writeAtomically(path, text, 0o600);
@@ -86,7 +86,7 @@ export async function mergeIntoKubeconfig(
   ports: AccessPorts & { readonly files: Pick<Files, 'makeDirectory'> },
 ): Promise<string> {
   const request = { cluster: spec.name, endpoint: `https://${spec.network.vip}:6443`, hours };
-  const ours = await createAdminKubeconfig(await openedOf(spec, secrets), request, ports);
+  const ours = await createAdminKubeconfig(await decryptSecrets(spec, secrets), request, ports);
   const { text, context } = mergeKubeconfig((await ports.files.readText(path)) ?? '', ours);
   await ports.files.makeDirectory(dirname(path), 0o700);
   await ports.files.writeAtomically(path, text, 0o600);
@@ -95,7 +95,7 @@ export async function mergeIntoKubeconfig(
 
 /** Imports the talosctl `secrets.yaml` of an existing cluster and stores it encrypted. */
 export async function importSecrets({ secrets, text }: { secrets: ClusterSecrets; text: string }): Promise<void> {
-  if ((await secrets.read()) !== undefined) throw secretsThere({ path: secrets.path });
+  if ((await secrets.read()) !== undefined) throw secretsExist({ path: secrets.path });
   await secrets.seal(parseSecretsFile(text));
 }
 
@@ -104,14 +104,14 @@ export async function exportSecrets(
   { spec, secrets, path }: Omit<AccessRequest, 'hours'>,
   { files }: Pick<AccessPorts, 'files'>,
 ): Promise<void> {
-  const opened = await openedOf(spec, secrets);
+  const opened = await decryptSecrets(spec, secrets);
   await ensureNoRotation(secrets);
-  if ((await files.mode(path)) !== undefined) throw fileThere({ path });
+  if ((await files.mode(path)) !== undefined) throw fileExists({ path });
   await files.writeAtomically(path, renderSecretsFile(opened), 0o600);
 }
 
 /** Decrypts the secrets. During a CA rotation they sign with the CA that all machines accept, and trust both. */
-async function openedOf(spec: RackSpec, secrets: ClusterSecrets): Promise<TalosSecrets> {
+async function decryptSecrets(spec: RackSpec, secrets: ClusterSecrets): Promise<TalosSecrets> {
   const opened = await secrets.read();
   if (opened === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   return trustingBoth(opened, await secrets.rotation());

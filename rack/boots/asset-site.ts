@@ -3,7 +3,7 @@ import type { Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import {
   type AssetCache,
-  type AssetSite,
+  type AssetConfig,
   assetsOf,
   type CommandLines,
   listAssets,
@@ -15,7 +15,7 @@ import {
 import { renderSchematic, type Schematic, schematicId } from '../../talos/index.ts';
 
 export interface RackAssets {
-  readonly site: AssetSite;
+  readonly site: AssetConfig;
   /** The schematic to register with the factory. Absent if the rack file only gives its ID. */
   readonly schematicText: string | undefined;
 }

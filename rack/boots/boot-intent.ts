@@ -2,7 +2,7 @@ import type { Machine } from '../../core/machines/machine.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { BootIntent } from '../../pxe/index.ts';
-import { classOfMachine, mayBeChosen } from '../file/classes/class-of-machine.ts';
+import { canBeSelectedByClass, matchClass } from '../file/classes/class-of-machine.ts';
 import { entriesOf, reasonToHold } from '../machines/choosing/resolve-machines.ts';
 import { describeConflict } from '../machines/describe-conflict.ts';
 
@@ -18,14 +18,15 @@ export function bootIntent(
 ): BootIntent {
   const reason = reasonToHold(machine, spec, rack);
   const entry = entriesOf(machine, spec)[0];
-  const isStranger = !spec.machines.some((one) => one.mac !== undefined && machine.macs.includes(one.mac));
-  if (entry === undefined && isStranger && mayBeChosen(machine, spec)) return { kind: 'boot', machine: machine.id };
+  const isUnlisted = !spec.machines.some((one) => one.mac !== undefined && machine.macs.includes(one.mac));
+  if (entry === undefined && isUnlisted && canBeSelectedByClass(machine, spec))
+    return { kind: 'boot', machine: machine.id };
   if (reason !== undefined || entry === undefined) {
-    const isNobodys = entry === undefined && isStranger && isUnclaimed(machine, spec);
+    const isUnknownMachine = entry === undefined && isUnlisted && isUnclaimed(machine, spec);
     return {
       kind: 'hold',
       reason: reason ?? 'it is not in the rack file',
-      ...(isNobodys ? { isStranger: true } : {}),
+      ...(isUnknownMachine ? { isStranger: true } : {}),
     };
   }
   return { kind: isInstalled(entry.name) ? 'local-disk' : 'boot', machine: entry.name };
@@ -33,4 +34,4 @@ export function bootIntent(
 
 /** Whether a machine has no identity conflict and can match no class in the rack file. */
 const isUnclaimed = (machine: Machine, spec: RackSpec) =>
-  describeConflict(machine) === undefined && classOfMachine(machine, spec).kind === 'none';
+  describeConflict(machine) === undefined && matchClass(machine, spec).kind === 'none';

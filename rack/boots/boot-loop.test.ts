@@ -25,11 +25,11 @@ describe('guardBootLoop', () => {
   };
   const boot = async (after: Millis) => {
     await ports.clock.sleep(after);
-    guard.noteAsked('cp-1', mac);
+    guard.recordBootRequest('cp-1', mac);
     // Firmware retransmits while it gets no offer.
     for (const wait of [4, 8, 16, 32]) {
       await ports.clock.sleep(seconds(wait));
-      guard.noteAsked('cp-1', mac);
+      guard.recordBootRequest('cp-1', mac);
     }
   };
 
@@ -73,7 +73,7 @@ describe('guardBootLoop', () => {
     await boot(minutes(2));
     for (let at = 0; at < 4; at++) {
       await ports.clock.sleep(minutes(2));
-      guard.noteAsked('new-1', mac);
+      guard.recordBootRequest('new-1', mac);
     }
     expect([guard.reasonFrozen('cp-1'), guard.reasonFrozen('new-1'), events]).toEqual([undefined, undefined, []]);
   });

@@ -5,20 +5,20 @@ import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 
 /** How long after its install a machine's network boots are counted. */
-const watchSpan: Millis = minutes(30);
+const watchPeriod: Millis = minutes(30);
 /** This many network boots in that period mean that it is not booting from disk. */
-const tooMany = 3;
+const bootLoopThreshold = 3;
 /**
  * Requests within this period count as one boot. Firmware retransmits for about a minute (EDK2: after 4, 8, 16 and 32
  * s).
  */
-const bootSpan: Millis = seconds(75);
+const retransmitPeriod: Millis = seconds(75);
 
 export interface BootLoopGuard {
   /** Why a machine is frozen, or `undefined` if it is not. */
   reasonFrozen(machine: string): string | undefined;
   /** Records a boot request from an installed machine. The third boot freezes it. */
-  noteAsked(machine: string, mac: MacAddress): void;
+  recordBootRequest(machine: string, mac: MacAddress): void;
 }
 
 /**
@@ -41,21 +41,21 @@ export function guardBootLoop({
 
   return {
     reasonFrozen: (machine) => frozen.get(machine),
-    noteAsked(machine, mac) {
+    recordBootRequest(machine, mac) {
       const now = clock.monotonic();
       const before = lastBoot.get(machine);
-      if (before !== undefined && now - before < bootSpan) return;
+      if (before !== undefined && now - before < retransmitPeriod) return;
       const since = memory.networkBootsOf(machine);
       const earliest = clock.now();
-      earliest.setTime(earliest.getTime() - watchSpan);
+      earliest.setTime(earliest.getTime() - watchPeriod);
       if (since === undefined || since.at < earliest.toISOString()) return;
       lastBoot.set(machine, now);
       const count = since.count + (pending.get(machine) ?? 0) + 1;
       pending.set(machine, (pending.get(machine) ?? 0) + 1);
       // Ignore a journal failure here; the next step that writes the journal reports it.
-      const noted = memory.keepNetworkBoot(machine, mac).catch(() => undefined);
+      const noted = memory.recordNetworkBoot(machine, mac).catch(() => undefined);
       void noted.then(() => pending.set(machine, (pending.get(machine) ?? 1) - 1));
-      if (count < tooMany || frozen.has(machine)) return;
+      if (count < bootLoopThreshold || frozen.has(machine)) return;
       const reason =
         `${machine} is installed but requested a network boot ${count} times within 30 minutes: ` +
         `it is not booting from disk. Its requests are ignored until it is released: rackwright node release ${machine} RACKFILE --reason WHY`;

@@ -6,12 +6,12 @@ import type { Clock } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import { admitStrangers, type BootIntent, NetbootOnce } from '../../pxe/index.ts';
-import { withBootWay } from '../file/boot-way.ts';
+import { admitUnknownMachines, type BootIntent, NetbootOnce } from '../../pxe/index.ts';
+import { withBootSettings } from '../file/boot-way.ts';
 import { entriesOf } from '../machines/choosing/resolve-machines.ts';
 import type { RackWatch } from '../machines/observing/watch-rack.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
-import { whyRemoved } from '../memory/removed-machines.ts';
+import { describeRemoval } from '../memory/removed-machines.ts';
 import { bootIntent } from './boot-intent.ts';
 import { guardBootLoop } from './boot-loop.ts';
 
@@ -43,14 +43,14 @@ export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots;
   const once = new NetbootOnce(journal);
   const openUntil = discoverFor === undefined ? undefined : clock.monotonic() + discoverFor;
 
-  const usual = (mac: MacAddress, uuid: string | undefined): BootIntent => {
+  const baseIntent = (mac: MacAddress, uuid: string | undefined): BootIntent => {
     const rack = watch.rack();
     const known: Machine = machineWithMac(rack, mac) ?? { id: machineIdOf(mac), macs: [mac] };
     // A machine that requests a boot is not running Talos, and its UUID is only a claim, like any made with its MAC
     // address.
-    const { talos: _, ...silent } = known;
-    const asking = { ...silent, claimed: [...(known.claimed ?? []), ...(uuid === undefined ? [] : [uuid])] };
-    const machine = entriesOf(asking, spec).length > 0 ? asking : known;
+    const { talos: _, ...withoutTalos } = known;
+    const requester = { ...withoutTalos, claimed: [...(known.claimed ?? []), ...(uuid === undefined ? [] : [uuid])] };
+    const machine = entriesOf(requester, spec).length > 0 ? requester : known;
     // A different machine under an old name is not installed. For a machine that was found installed, no MACs are
     // recorded.
     const isInstalled = (name: string) => {
@@ -58,8 +58,8 @@ export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots;
       return isConfirmed && (macs.length === 0 || machine.macs.some((one) => macs.includes(one)));
     };
     const isOpen = openUntil !== undefined && clock.monotonic() < openUntil;
-    const intent = once.intent(admitStrangers(bootIntent(machine, { spec, rack, isInstalled }), isOpen));
-    return withBootWay(intent, spec);
+    const intent = once.intent(admitUnknownMachines(bootIntent(machine, { spec, rack, isInstalled }), isOpen));
+    return withBootSettings(intent, spec);
   };
   const machineAt = (address: string) => {
     const machine = [...watch.rack().machines.values()].find((one) => one.address === address);
@@ -68,9 +68,9 @@ export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots;
   return {
     choose: {
       intent(mac, uuid) {
-        const intent = usual(mac, uuid);
+        const intent = baseIntent(mac, uuid);
         const removed = memory.findRemoved(machineWithMac(watch.rack(), mac)?.macs ?? [mac]);
-        if (removed !== undefined) return { kind: 'hold', machine: removed.name, reason: whyRemoved(removed) };
+        if (removed !== undefined) return { kind: 'hold', machine: removed.name, reason: describeRemoval(removed) };
         if (intent.kind !== 'local-disk') return intent;
         const reason = guard.reasonFrozen(intent.machine);
         return reason === undefined ? intent : { kind: 'hold', machine: intent.machine, reason };
@@ -78,8 +78,8 @@ export function chooseBoots(options: ChooseBootsOptions): { choose: ChooseBoots;
       seen(mac, uuid) {
         // A reachable machine has booted from disk, so this request is spoofed.
         if (machineWithMac(watch.rack(), mac)?.talos !== undefined) return;
-        const intent = usual(mac, uuid);
-        if (intent.kind === 'local-disk') guard.noteAsked(intent.machine, mac);
+        const intent = baseIntent(mac, uuid);
+        if (intent.kind === 'local-disk') guard.recordBootRequest(intent.machine, mac);
       },
     },
     // If the write fails, the machine's next boot repeats the request, and the journal reports the failure itself.

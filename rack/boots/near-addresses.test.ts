@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { nearAddresses } from './near-addresses.ts';
+import { allowedReplyDestinations } from './near-addresses.ts';
 
 it('allows replies to served subnets and to relays in the rack file', () => {
   const spec = {
@@ -11,7 +11,7 @@ it('allows replies to served subnets and to relays in the rack file', () => {
       relays: ['192.168.4.1'],
     },
   } as unknown as RackSpec;
-  const isNear = nearAddresses(spec, [
+  const isNear = allowedReplyDestinations(spec, [
     { name: 'eth1.40', ipv4: [{ address: '10.40.0.1', prefixLength: 24 }] },
     { name: 'eth0', ipv4: [{ address: '172.16.0.9', prefixLength: 24 }] },
   ]);

@@ -3,7 +3,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../core/values/ipv4.ts';
 
 /** Returns a test for allowed DHCP reply destinations: hosts in a served subnet, and relays listed in the rack file. */
-export function nearAddresses(
+export function allowedReplyDestinations(
   { network, boot }: Pick<RackSpec, 'network' | 'boot'>,
   interfaces: readonly NetworkInterface[],
 ): (address: string) => boolean {

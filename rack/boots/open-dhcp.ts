@@ -6,8 +6,8 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseIpv4 } from '../../core/values/ipv4.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { type DhcpMode, openDhcpServer } from '../../pxe/index.ts';
-import { isMeant, reasonToHold } from '../machines/choosing/resolve-machines.ts';
-import { withheldAddresses } from './withheld-addresses.ts';
+import { matchesEntry, reasonToHold } from '../machines/choosing/resolve-machines.ts';
+import { excludedAddresses } from './withheld-addresses.ts';
 
 export interface OpenDhcpOptions {
   readonly spec: RackSpec;
@@ -41,7 +41,7 @@ export async function openDhcp(
     nameservers: net.nameservers,
     // The DHCP option carries only IP addresses, not hostnames.
     timeServers: net.timeServers.filter((one) => parseIpv4(one) !== undefined),
-    excluded: withheldAddresses(spec),
+    excluded: excludedAddresses(spec),
     leaseTime,
   };
   const { server, close } = await openDhcpServer({
@@ -49,12 +49,12 @@ export async function openDhcp(
     interfaceName: net.interface,
     serverAddress,
     path: `${stateDirectory}/leases.jsonl`,
-    besideOthers: onlyFirmware || boot.besideOtherDhcp,
+    allowOtherServers: onlyFirmware || boot.besideOtherDhcp,
     awaited: {
       count: spec.machines.length,
       includes: (mac) => {
         const machine = machineWithMac(rack(), mac) ?? { id: machineIdOf(mac), macs: [mac] };
-        const isNamed = spec.machines.some((entry) => isMeant(entry, machine));
+        const isNamed = spec.machines.some((entry) => matchesEntry(entry, machine));
         return isNamed && reasonToHold(machine, spec, rack()) === undefined;
       },
     },

@@ -14,8 +14,8 @@ import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { serveRack } from './serve-rack.ts';
 
-const everybody = { address: '255.255.255.255', port: 67 };
-const nobody = { address: '0.0.0.0', port: 68 };
+const broadcast = { address: '255.255.255.255', port: 67 };
+const unconfiguredClient = { address: '0.0.0.0', port: 68 };
 const config = 'apiVersion: v1alpha1\nkind: KmsgLogConfig\nname: lab\nurl: udp://10.0.0.2:5514\n';
 /** node-1 of the example, and a machine that is not in the rack file. */
 const known = Uint8Array.of(0x52, 0x54, 0, 0, 0, 1);
@@ -67,7 +67,7 @@ async function offered(chaddr: Uint8Array, userClass?: string): Promise<string |
   const question = withOptions(packetOf(ovmfPxeDiscover), {
     77: userClass === undefined ? undefined : ascii(userClass),
   });
-  network.deliver(encodeDhcp({ ...question, chaddr }), nobody, everybody);
+  network.deliver(encodeDhcp({ ...question, chaddr }), unconfiguredClient, broadcast);
   await settle();
   const sent = network.sent[before];
   return sent === undefined ? undefined : packetOf(sent.bytes).file;
@@ -76,7 +76,7 @@ async function offered(chaddr: Uint8Array, userClass?: string): Promise<string |
 /** Downloads the iPXE script from the fake network's default client address. */
 async function script(chaddr: Uint8Array): Promise<string> {
   const taken = withOptions(packetOf(ovmfPxeRequest), { 50: Uint8Array.of(10, 0, 0, 9), 60: undefined });
-  network.deliver(encodeDhcp({ ...taken, chaddr }), nobody, everybody);
+  network.deliver(encodeDhcp({ ...taken, chaddr }), unconfiguredClient, broadcast);
   const { body } = await network.request('GET', '/talos-amd64.ipxe');
   return Buffer.concat(await Array.fromAsync(body as AsyncIterable<Uint8Array>)).toString();
 }

@@ -8,11 +8,11 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseIpv4, parseIpv4Subnet, subnetContains } from '../../core/values/ipv4.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { type AssetCache, ConfigUrls, findLoaders, serveBoots, type Ukis } from '../../pxe/index.ts';
-import { namedMachines } from '../machines/choosing/named-machines.ts';
+import { listedMachineMatcher } from '../machines/choosing/named-machines.ts';
 import type { RackWatch } from '../machines/observing/watch-rack.ts';
 import { pinnedCommandLines, pinnedUkis, rackAssets } from './asset-site.ts';
 import { chooseBoots } from './choose-boots.ts';
-import { nearAddresses } from './near-addresses.ts';
+import { allowedReplyDestinations } from './near-addresses.ts';
 import { openDhcp } from './open-dhcp.ts';
 
 const interfaceMissing = defineFault<{ name: string; there: readonly string[] }>('installer/interface-missing', {
@@ -73,7 +73,7 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
     ports.emit(event);
     note(event);
   };
-  const isNamed = namedMachines(spec);
+  const isNamed = listedMachineMatcher(spec);
   const dhcp = await openDhcp({ ...ports, emit, spec, serverAddress: address, rack: () => watch.rack() });
   try {
     const boots = await serveBoots({
@@ -98,7 +98,7 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
         const known = machineWithMac(watch.rack(), mac);
         return isNamed({ macs: [mac, ...(known?.macs ?? [])], uuid: uuid ?? known?.uuid });
       },
-      isNear: nearAddresses(spec, network.interfaces()),
+      isNear: allowedReplyDestinations(spec, network.interfaces()),
       intentOf: ({ mac, uuid }) => choose.intent(mac, uuid),
     });
     return {

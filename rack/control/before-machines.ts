@@ -2,20 +2,20 @@ import type { Gate } from '../../core/plan/gate.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 
 /** Whether a step starts or continues disrupting its machine. */
-export const isBeginning = ({ machine, isHarmless }: Step): boolean => machine !== undefined && isHarmless !== true;
+export const disruptsMachine = ({ machine, isHarmless }: Step): boolean => machine !== undefined && isHarmless !== true;
 
 /**
  * Adds gates that are evaluated before work on a machine starts, and before steps that change no machine. A machine in
  * progress is finished without them, because stopping halfway would leave it drained or out of etcd. `begun` lists the
  * machines started in this run.
  */
-export function beforeMachines(
+export function gateMachineStart(
   plan: Plan,
   gatesOf: (step: Step) => readonly Gate[],
 ): { readonly steps: Plan; readonly begun: ReadonlySet<string> } {
   const begun = new Set<string>();
   const begin = (step: Step) => {
-    if (step.machine !== undefined && isBeginning(step)) begun.add(step.machine);
+    if (step.machine !== undefined && disruptsMachine(step)) begun.add(step.machine);
   };
   const steps = plan.map((step): Step => {
     const { apply, machine } = step;

@@ -6,12 +6,14 @@ import { done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes, seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { followOrders } from './follow-orders.ts';
-import { obeyOrders } from './obey-orders.ts';
-import { giveOrder, type Order } from './orders.ts';
+import { watchControlRequests } from './follow-orders.ts';
+import { withPauseAndLockGate } from './obey-orders.ts';
+import { type ControlRequest, issueControlRequest } from './orders.ts';
 
 /** A run that drains and changes two machines in sequence and records its effects. Each effect calls `during`. */
-async function desk(during: (step: string, order: (one: Order) => Promise<void>) => Promise<void> = async () => {}) {
+async function desk(
+  during: (step: string, order: (one: ControlRequest) => Promise<void>) => Promise<void> = async () => {},
+) {
   const clock = new VirtualClock();
   const files = new MemoryFiles();
   const journal = await Journal.open('/rack/journal.jsonl', { files, clock });
@@ -19,7 +21,7 @@ async function desk(during: (step: string, order: (one: Order) => Promise<void>)
   const did: string[] = [];
   const told: Event[] = [];
   const emit = (event: Event) => void told.push(event);
-  const order = (one: Order) => giveOrder('/rack', one, { files, clock });
+  const order = (one: ControlRequest) => issueControlRequest('/rack', one, { files, clock });
   const step = (id: string, after: string[], more: Partial<Step> = {}): Step => ({
     ...{ id, title: id, machine: id.split('/')[1]!, after, timeout: minutes(1) },
     check: async () => (did.includes(id) ? done : todo('to do')),
@@ -38,13 +40,13 @@ async function desk(during: (step: string, order: (one: Order) => Promise<void>)
     step('boot/b', ['drain/b']),
   ];
   const run = async () => {
-    const orders = await followOrders({
+    const orders = await watchControlRequests({
       ...{ stateDirectory: '/rack', files, clock, journal, emit },
       leave: () => leaving.abort(),
     });
     const signals = { pause: leaving.signal, stop: stop.signal };
     const result = await runPlan({
-      ...{ plan: obeyOrders(plan, orders), journal, clock, emit, pollEvery: seconds(2), ...signals },
+      ...{ plan: withPauseAndLockGate(plan, orders), journal, clock, emit, pollEvery: seconds(2), ...signals },
     });
     await orders.close();
     return result;

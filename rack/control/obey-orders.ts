@@ -1,8 +1,8 @@
 import { defineFault } from '../../core/fault.ts';
 import { pass, stop } from '../../core/plan/gate.ts';
 import type { Plan } from '../../core/plan/step.ts';
-import { beforeMachines } from './before-machines.ts';
-import type { Orders } from './follow-orders.ts';
+import { gateMachineStart } from './before-machines.ts';
+import type { ControlWatch } from './follow-orders.ts';
 
 export const machineLocked = defineFault<{ name: string; reason: string }>('rack/machine-locked', {
   kind: 'operator',
@@ -14,8 +14,8 @@ export const machineLocked = defineFault<{ name: string; reason: string }>('rack
 });
 
 /** Adds a gate that honours pauses and machine locks. It applies at the safe point before work on a machine starts. */
-export const obeyOrders = (plan: Plan, { now }: Pick<Orders, 'now'>): Plan =>
-  beforeMachines(plan, ({ machine = '' }) => [
+export const withPauseAndLockGate = (plan: Plan, { now }: Pick<ControlWatch, 'now'>): Plan =>
+  gateMachineStart(plan, ({ machine = '' }) => [
     {
       id: 'orders',
       title: 'Operations are not paused and the machine is not locked',

@@ -1,7 +1,7 @@
 import type { Clock, Files } from '../../core/ports.ts';
 
 /** A control request to the runs of a rack, issued from another terminal. The reason is shown to other operators. */
-export type Order =
+export type ControlRequest =
   | { readonly order: 'pause'; readonly reason?: string }
   | { readonly order: 'resume' }
   | { readonly order: 'abort' }
@@ -9,10 +9,10 @@ export type Order =
   | { readonly order: 'unlock'; readonly machine: string };
 
 /** A request with the time at which it was issued (ISO 8601). */
-export type GivenOrder = Order & { readonly at: string };
+export type IssuedControlRequest = ControlRequest & { readonly at: string };
 
 /** The control state in effect. It applies to every run on this rack, including later ones. */
-export interface StandingOrders {
+export interface ControlState {
   /** The reason, if operations are paused. */
   readonly paused?: string;
   /** Locked machines by name, with the reason. No operation changes them. */
@@ -25,9 +25,9 @@ const pathIn = (stateDirectory: string): string => `${stateDirectory}/orders.jso
  * Records a control request. It goes to a separate append-only file, because the active run has exclusive use of the
  * journal and requests may be concurrent.
  */
-export async function giveOrder(
+export async function issueControlRequest(
   stateDirectory: string,
-  order: Order,
+  order: ControlRequest,
   { files, clock }: { readonly files: Pick<Files, 'appendDurably'>; readonly clock: Pick<Clock, 'now'> },
 ): Promise<void> {
   // The leading newline terminates any partial line left by a crash.
@@ -38,21 +38,21 @@ export async function giveOrder(
 }
 
 /** Reads all control requests ever issued, oldest first. */
-export async function readOrders(
+export async function readControlRequests(
   stateDirectory: string,
   files: Pick<Files, 'readText'>,
-): Promise<readonly GivenOrder[]> {
+): Promise<readonly IssuedControlRequest[]> {
   const text = (await files.readText(pathIn(stateDirectory))) ?? '';
   return text.split('\n').flatMap((line) => {
     try {
-      return line === '' ? [] : [JSON.parse(line) as GivenOrder];
+      return line === '' ? [] : [JSON.parse(line) as IssuedControlRequest];
     } catch {
       return [];
     }
   });
 }
 
-export function standingOrders(orders: readonly GivenOrder[]): StandingOrders {
+export function controlStateOf(orders: readonly IssuedControlRequest[]): ControlState {
   let paused: string | undefined;
   const locked = new Map<string, string>();
   for (const one of orders) {

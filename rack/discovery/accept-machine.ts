@@ -2,11 +2,11 @@ import { defineFault, faultFrom } from '../../core/fault.ts';
 import type { Machine } from '../../core/machines/machine.ts';
 import type { Files } from '../../core/ports.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
-import { addEntry } from '../file/add-entry.ts';
+import { addMachineEntry } from '../file/add-entry.ts';
 import { loadRackFile } from '../file/load-rack-file.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { entriesOf } from '../machines/choosing/resolve-machines.ts';
-import { type EntryWords, renderEntry } from './render-entry.ts';
+import { type EntryValues, renderEntry } from './render-entry.ts';
 
 const machineUnseen = defineFault<{ mac: string }>('rack/machine-unseen', {
   kind: 'operator',
@@ -17,7 +17,7 @@ const machineUnseen = defineFault<{ mac: string }>('rack/machine-unseen', {
     'rackwright get machines lists the known machines. Network-boot this one, or look for it with --address.',
 });
 
-const machineNamed = defineFault<{ mac: string; name: string }>('rack/machine-named', {
+const machineAlreadyListed = defineFault<{ mac: string; name: string }>('rack/machine-named', {
   kind: 'operator',
   exitCode: 4,
   title: ({ mac, name }) => `${mac} belongs to ${name}, which is already in the rack file`,
@@ -25,7 +25,7 @@ const machineNamed = defineFault<{ mac: string; name: string }>('rack/machine-na
   remedy: ({ name }) => `Run rackwright describe machine ${name} for details.`,
 });
 
-const entryRefused = defineFault<{ entry: readonly string[]; why: string }>('rack/entry-refused', {
+const entryInvalid = defineFault<{ entry: readonly string[]; why: string }>('rack/entry-refused', {
   kind: 'operator',
   exitCode: 4,
   title: ({ entry, why }) => `The rack file would be invalid with this machine:\n${entry.join('\n')}\n${why}`,
@@ -50,7 +50,7 @@ interface Acceptance {
   readonly seen: readonly Machine[];
   readonly mac: MacAddress;
   /** `name` defaults to the first free one. */
-  readonly words: Partial<EntryWords>;
+  readonly words: Partial<EntryValues>;
 }
 
 /**
@@ -65,17 +65,17 @@ export async function acceptMachine(
   const machine = seen.find(({ macs }) => macs.includes(mac));
   if (machine === undefined) throw machineUnseen({ mac });
   const [known] = entriesOf(machine, spec);
-  if (known !== undefined) throw machineNamed({ mac, name: known.name });
+  if (known !== undefined) throw machineAlreadyListed({ mac, name: known.name });
   const { name = freeName(spec.machines), role = words.class === undefined ? 'worker' : undefined } = words;
   const entry = renderEntry(machine, { ...words, name, role });
-  const added = addEntry(text, entry);
-  if (added === undefined) throw entryRefused({ entry, why: 'The machines key is not a block-style YAML list.' });
+  const added = addMachineEntry(text, entry);
+  if (added === undefined) throw entryInvalid({ entry, why: 'The machines key is not a block-style YAML list.' });
   try {
     await loadRackFile({ file, text: added, directory }, files);
   } catch (thrown) {
     const fault = faultFrom(thrown);
     if (fault.kind === 'bug') throw fault;
-    throw entryRefused({ entry, why: fault.message });
+    throw entryInvalid({ entry, why: fault.message });
   }
   return { name, entry, text: added };
 }

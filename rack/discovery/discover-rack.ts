@@ -5,7 +5,7 @@ import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../run/run-outcome.ts';
 import { discoveryPlan } from './discovery-plan.ts';
-import { wakeMachines } from './wake-machines.ts';
+import { powerOnMachines } from './wake-machines.ts';
 
 /**
  * Powers on machines that are off and waits until every machine in the rack file has been inspected. Returns a snapshot
@@ -18,7 +18,7 @@ export async function discoverRack(
   concerns: (machine: string) => boolean = () => true,
 ): Promise<{ readonly rack: Rack } | { readonly early: RunOutcome }> {
   const { options, memory, watch } = open;
-  const asleep = await wakeMachines(open, concerns);
+  const asleep = await powerOnMachines(open, concerns);
   if (asleep !== undefined) return { early: asleep };
   const isUnderWay = (name: string) => memory.installOf(name).isUncertain;
   const discovery = discoveryPlan({
@@ -33,11 +33,11 @@ export async function discoverRack(
     if (early !== undefined) return { early };
     // One machine may become unreachable while others are being discovered.
     const rack = watch.rack();
-    if (isWholeIn(options.rackFile.spec, rack, concerns)) return { rack };
+    if (areAllReachable(options.rackFile.spec, rack, concerns)) return { rack };
   }
 }
 
-function isWholeIn(spec: RackSpec, rack: Rack, concerns: (machine: string) => boolean): boolean {
+function areAllReachable(spec: RackSpec, rack: Rack, concerns: (machine: string) => boolean): boolean {
   return spec.machines.every((entry) => {
     if (!concerns(entry.name)) return true;
     const resolution = resolveMachine(entry, spec, rack);

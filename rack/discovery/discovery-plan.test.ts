@@ -61,7 +61,7 @@ function discoverWith(
     isUnderWay: () => isUnderWay,
     findRemoved: (macs) =>
       isRemoved && macs.includes(mac) ? { name: 'cp-1', macs, at: 'yesterday', isReplaced: false } : undefined,
-    hasLooked: () => true,
+    wasInspected: () => true,
     lastFailure: (address) => {
       if (address === '10.0.0.11') return atOwnAddress;
       return address === '10.0.0.200' ? { code: 'talos/refused', message: 'it is configured by others' } : undefined;

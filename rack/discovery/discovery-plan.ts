@@ -1,16 +1,16 @@
-import type { Place } from '../../core/fault.ts';
+import type { SourceLocation } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import { blocked, done, type Plan, type Verdict } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import { refusal } from '../file/parse-rack-file.ts';
+import { invalidRackFileFault } from '../file/parse-rack-file.ts';
 import { renderDisk, resolveDisk } from '../machines/choosing/resolve-disk.ts';
 import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
-import { explainMisfit, renderWish } from '../machines/explain-misfit.ts';
-import { leftoverInstall, takesItselfForInstalled } from '../machines/machine-faults.ts';
+import { explainDiskMismatch, renderDiskSelector } from '../machines/explain-misfit.ts';
+import { leftoverInstall, powerCycleRequired } from '../machines/machine-faults.ts';
 import { addressesNearby } from '../machines/observing/scan-subnets.ts';
 import type { ReadFailure } from '../machines/observing/watch-rack.ts';
-import { type RemovedMachine, whyRemoved } from '../memory/removed-machines.ts';
+import { describeRemoval, type RemovedMachine } from '../memory/removed-machines.ts';
 
 /** The default time to wait for machines to appear. */
 export const discoveryTimeout: Millis = minutes(30);
@@ -18,11 +18,11 @@ export const discoveryTimeout: Millis = minutes(30);
 export interface Discovery {
   readonly file: string;
   readonly spec: RackSpec;
-  readonly place: (path: readonly PropertyKey[]) => Place;
+  readonly place: (path: readonly PropertyKey[]) => SourceLocation;
   readonly rack: () => Rack;
   /** Why the last read of the Talos API at an address failed. */
   readonly lastFailure: (address: string) => ReadFailure | undefined;
-  readonly hasLooked: (address: string) => boolean;
+  readonly wasInspected: (address: string) => boolean;
   /** Whether an install of this machine is unconfirmed. If so, the install step evaluates its disks. */
   readonly isUnderWay: (name: string) => boolean;
   /** Finds a machine with any of these MAC addresses that was removed while unreachable. */
@@ -43,23 +43,23 @@ export function discoveryPlan(discovery: Discovery): Plan {
     after: [],
     timeout,
     check: async () => {
-      const verdict = lookFor(entry, { ...discovery, rack: rack() });
+      const verdict = checkDiscovered(entry, { ...discovery, rack: rack() });
       if (typeof verdict !== 'string') return verdict;
-      throw refusal(file, [{ place: place(['machines', index, 'disk']), message: verdict }]);
+      throw invalidRackFileFault(file, [{ place: place(['machines', index, 'disk']), message: verdict }]);
     },
   }));
 }
 
 /** Returns the verdict, or an error message about the entry's disk selector. */
-function lookFor(
+function checkDiscovered(
   entry: MachineSpec,
-  { spec, rack, lastFailure, hasLooked, isUnderWay, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
+  { spec, rack, lastFailure, wasInspected, isUnderWay, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
 ): Verdict | string {
   const resolution = resolveMachine(entry, spec, rack);
   const { macs = [], talos: reading } = resolution.kind === 'found' ? resolution.machine : {};
   const removed =
     reading === undefined ? findRemoved?.([...macs, ...(entry.mac === undefined ? [] : [entry.mac])]) : undefined;
-  if (removed !== undefined) return blocked(whyRemoved(removed));
+  if (removed !== undefined) return blocked(describeRemoval(removed));
   if (resolution.kind === 'absent') {
     // A host may respond at the address without identifying itself, such as a node of a cluster with other secrets.
     const failure = lastFailure(entry.address);
@@ -76,7 +76,7 @@ function lookFor(
     return blocked(boot?.offered === undefined ? 'firmware requested a boot file' : `was offered ${boot.offered}`);
   }
   if (talos.mode === 'configured') return done;
-  const other = addresses.find((one) => !hasLooked(one.address))?.address;
+  const other = addresses.find((one) => !wasInspected(one.address))?.address;
   if (other !== undefined)
     return blocked(`reachable at ${talos.address}; checking ${other}, which it was also assigned`);
   if (isUnderWay(entry.name)) return done;
@@ -84,7 +84,7 @@ function lookFor(
     const { message, remedy } = leftoverInstall({ name: entry.name, disk: `/dev/${talos.systemDisk}` });
     return blocked(`${message}. ${remedy}`);
   }
-  if (talos.holdsMeta) return blocked(takesItselfForInstalled(entry.name));
+  if (talos.holdsMeta) return blocked(powerCycleRequired(entry.name));
   const disks = resolveDisk(entry.disk, talos.disks);
   const list = (some: typeof talos.disks) => some.map((disk) => `\n    ${renderDisk(disk)}`).join('');
   switch (disks.kind) {
@@ -95,7 +95,7 @@ function lookFor(
       return blocked(
         disks.disks.length === 0
           ? 'the machine reports no disks'
-          : `disk selector (${renderWish(entry.disk)}) matches no disk. ${explainMisfit(entry.disk, disks.disks)}${list(disks.disks)}`,
+          : `disk selector (${renderDiskSelector(entry.disk)}) matches no disk. ${explainDiskMismatch(entry.disk, disks.disks)}${list(disks.disks)}`,
       );
     case 'several':
       return `matches ${disks.disks.length} disks of ${entry.name}; allowed: exactly one, for example by serial or wwid:${list(disks.disks)}`;

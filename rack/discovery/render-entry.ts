@@ -1,13 +1,13 @@
 import { type Disk, identityMacs, type Machine, type TalosObservation } from '../../core/machines/machine.ts';
-import { jsonText } from '../../core/values/json-text.ts';
-import { renderDisk, tellingKey } from '../machines/choosing/resolve-disk.ts';
+import { safeJson } from '../../core/values/json-text.ts';
+import { renderDisk, uniqueDiskKey } from '../machines/choosing/resolve-disk.ts';
 import { describeHardware } from '../machines/describe-hardware.ts';
 
 /** Placeholder for a value that the operator must supply. Validation rejects it, with line and path. */
-export const open = 'CHANGE-ME';
+export const placeholder = 'CHANGE-ME';
 
 /** The values of a machine entry that cannot be discovered. */
-export interface EntryWords {
+export interface EntryValues {
   readonly name: string;
   readonly role?: string | undefined;
   readonly class?: string | undefined;
@@ -18,10 +18,10 @@ export interface EntryWords {
 }
 
 /** Renders a machine entry, indented by two spaces. If there are several disks, the operator must choose one. */
-export function renderEntry(machine: Machine, words: EntryWords): string[] {
+export function renderEntry(machine: Machine, words: EntryValues): string[] {
   const { macs, uuid } = machine;
-  const { name, role, class: of, address = machine.address ?? open, disk } = words;
-  const talos = readingOf(machine);
+  const { name, role, class: of, address = machine.address ?? placeholder, disk } = words;
+  const talos = lastObservationOf(machine);
   const mac = (talos === undefined ? macs : identityMacs(talos))[0];
   const about = describeHardware(talos ?? {});
   const disks = writableDisks(machine);
@@ -38,17 +38,17 @@ export function renderEntry(machine: Machine, words: EntryWords): string[] {
 }
 
 /** The current or last known observation. Hardware rarely changes, so an old one is good enough for a rack file. */
-export const readingOf = ({ talos, lastReading }: Machine): TalosObservation | undefined =>
+export const lastObservationOf = ({ talos, lastReading }: Machine): TalosObservation | undefined =>
   talos ?? lastReading?.observation;
 
 /** The disks that Talos could be installed on; `undefined` if they have not been read yet. */
 export const writableDisks = (machine: Machine): readonly Disk[] | undefined =>
-  readingOf(machine)?.disks.filter(({ readOnly, transport = '' }) => !readOnly && transport !== '');
+  lastObservationOf(machine)?.disks.filter(({ readOnly, transport = '' }) => !readOnly && transport !== '');
 
 /** A selector, without braces, that matches only this disk; `undefined` if the disk has no unique id. */
 export function selectorOf(disk: Disk, disks: readonly Disk[]): string | undefined {
-  const key = tellingKey(disk, disks);
-  return key === undefined ? undefined : `${key}: ${jsonText(disk[key])}`;
+  const key = uniqueDiskKey(disk, disks);
+  return key === undefined ? undefined : `${key}: ${safeJson(disk[key])}`;
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Machine } from '../../core/machines/machine.ts';
 import { parseIpv4Subnet, renderIpv4 } from '../../core/values/ipv4.ts';
-import { type EntryWords, open, readingOf, renderEntry } from './render-entry.ts';
+import { type EntryValues, lastObservationOf, placeholder, renderEntry } from './render-entry.ts';
 
 export interface Starter {
   readonly name: string;
@@ -27,7 +27,7 @@ export interface Starter {
 
 export interface StarterEntry {
   readonly machine: Machine;
-  readonly words: EntryWords;
+  readonly words: EntryValues;
 }
 
 /** Three control planes if there are enough machines, otherwise one. */
@@ -52,9 +52,9 @@ export function renderStarter({
   name,
   talosVersion,
   kubernetesVersion,
-  interfaceName = open,
+  interfaceName = placeholder,
   subnet: ownSubnet,
-  vip = open,
+  vip = placeholder,
   ukiPath = 'metal-amd64-uki.efi',
   fluxUrl,
   gateway,
@@ -87,7 +87,7 @@ export function renderStarter({
     '  # The interface of this host that is connected to the machine network.',
     `  interface: ${interfaceName}`,
     `  # ${subnet === undefined ? 'The machine subnet, such as 10.0.0.0/24.' : 'The machine subnet, as discovered.'}`,
-    `  subnet: ${subnet ?? open}`,
+    `  subnet: ${subnet ?? placeholder}`,
     '  # Default gateway. Omit for an isolated network.',
     gateway === undefined ? '  # gateway: 10.0.0.1' : `  gateway: ${gateway}`,
     `  nameservers: [${nameservers.join(', ')}]`,
@@ -149,7 +149,7 @@ function renderSource(url: string | undefined): string[] {
 /** The subnet that all machines are in; `undefined` if there is none or more than one. */
 export function subnetOf(machines: readonly Machine[]): string | undefined {
   const networks = new Set(
-    machines.map(readingOf).flatMap((talos) =>
+    machines.map(lastObservationOf).flatMap((talos) =>
       (talos?.addresses ?? []).flatMap(({ cidr }) => {
         const subnet = cidr.split('/')[0] === talos?.address ? parseIpv4Subnet(cidr) : undefined;
         return subnet === undefined ? [] : [`${renderIpv4(subnet.network)}/${subnet.prefixLength}`];

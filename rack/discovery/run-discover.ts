@@ -36,7 +36,7 @@ export const runDiscover = (options: DiscoverOptions, ports: RackPorts): Promise
 async function writeStarter({ watch, ports }: OpenRack, options: DiscoverOptions): Promise<RunOutcome> {
   const { emit, starter } = options;
   // A machine known only from earlier runs may have moved to another network.
-  const machines = [...watch.rack().machines.values()].filter(isHere);
+  const machines = [...watch.rack().machines.values()].filter(wasSeenInThisRun);
   if (machines.length === 0)
     return {
       kind: 'done',
@@ -53,7 +53,7 @@ async function writeStarter({ watch, ports }: OpenRack, options: DiscoverOptions
   await ports.files.writeAtomically(path, text, 0o644);
   emit({ type: 'file.written', path, what: 'starter rack file' });
   const unread = machines.filter(({ talos }) => talos === undefined).length;
-  const open = openPlaces(text);
+  const open = countPlaceholders(text);
   const what = [
     found,
     ...(unread === 0 ? [] : [`${unread} not inspected yet`]),
@@ -63,7 +63,7 @@ async function writeStarter({ watch, ports }: OpenRack, options: DiscoverOptions
 }
 
 /** Counts the lines that fail validation until the operator fills them in. */
-function openPlaces(text: string): number {
+function countPlaceholders(text: string): number {
   try {
     parseRackFile('', text);
     return 0;
@@ -72,4 +72,4 @@ function openPlaces(text: string): number {
   }
 }
 
-const isHere = ({ talos, boot }: Machine) => talos !== undefined || boot !== undefined;
+const wasSeenInThisRun = ({ talos, boot }: Machine) => talos !== undefined || boot !== undefined;

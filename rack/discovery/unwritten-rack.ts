@@ -1,7 +1,7 @@
 import { rackShape } from '../../core/rack-spec/rack-spec.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 
-export interface UnwrittenRack {
+export interface PlaceholderRackOptions {
   readonly interfaceName: string;
   /** This host's address on that interface, and its subnet. */
   readonly address: string;
@@ -14,7 +14,7 @@ export interface UnwrittenRack {
  * A placeholder rack file with only a network: enough to serve boots, but not to install. The other required keys are
  * never used.
  */
-export function unwrittenRack({ interfaceName, address, subnet, uki }: UnwrittenRack): RackFile {
+export function placeholderRack({ interfaceName, address, subnet, uki }: PlaceholderRackOptions): RackFile {
   const spec = rackShape.parse({
     apiVersion: 'rackwright.dev/v1alpha1',
     kind: 'Rack',

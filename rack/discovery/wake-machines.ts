@@ -2,7 +2,7 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
-import { switchOn } from '../power/switch-on.ts';
+import { powerOnStep } from '../power/switch-on.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../run/run-outcome.ts';
 import { viewPlan } from '../run/view-plan.ts';
@@ -12,7 +12,7 @@ import { viewPlan } from '../run/view-plan.ts';
  * the plan is shown without a prompt. Returns the outcome if the run ends here, as a dry run does: it powers nothing
  * on, so there is nothing to inspect.
  */
-export async function wakeMachines(
+export async function powerOnMachines(
   open: OpenRack,
   concerns: (machine: string) => boolean,
 ): Promise<RunOutcome | undefined> {
@@ -34,7 +34,7 @@ async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Ste
   const { memory, watch, options, ports } = open;
   const seen = resolveMachine(entry, options.rackFile.spec, watch.rack());
   const macs = seen.kind === 'found' ? seen.machine.macs : [];
-  const isThere = seen.kind === 'found' && seen.machine.talos !== undefined;
+  const isReachable = seen.kind === 'found' && seen.machine.talos !== undefined;
   const known = [...macs, ...(entry.mac === undefined ? [] : [entry.mac])];
   // Without a known MAC address, match by name.
   const isRemoved =
@@ -46,8 +46,8 @@ async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Ste
   if (power === undefined) return [];
   // Attach before it boots: Talos prints its certificate fingerprint on the console only once.
   open.consoles.follow(entry, power);
-  if (isThere) return [];
-  const state = power.isBlind
+  if (isReachable) return [];
+  const state = power.isWakeOnly
     ? 'off'
     : await power.status(options.pause).catch((thrown: unknown) => {
         // Not fatal: the operator can press the power button.
@@ -57,5 +57,5 @@ async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Ste
         });
         return undefined;
       });
-  return state === 'off' ? [switchOn({ entry, power, after: [], clock: ports.clock, fromNetwork: true })] : [];
+  return state === 'off' ? [powerOnStep({ entry, power, after: [], clock: ports.clock, fromNetwork: true })] : [];
 }

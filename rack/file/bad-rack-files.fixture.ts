@@ -37,7 +37,7 @@ flux:
 /** Adds a class named `big`, whose keys start on line 17. */
 export const withClass = (text: string, keys: string) =>
   text.replace('machines:', `classes:\n  big: {\n    ${keys} }\nmachines:`);
-const choosing =
+const selectorClassKeys =
   'role: worker,\n    disk: { serial: X },\n    selector: machine.memoryGB > 1.0,\n    count: 2,\n    addresses: 10.0.0.50-10.0.0.59';
 /** Sets the network of node-1, on line 26. */
 const withNetwork = (text: string, keys: string) =>
@@ -224,17 +224,17 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     ],
     [
       'a class address range that contains a machine address',
-      (text) => withClass(text, choosing.replace('10.0.0.50', '10.0.0.12')),
+      (text) => withClass(text, selectorClassKeys.replace('10.0.0.50', '10.0.0.12')),
       { path: 'classes.big.addresses', line: 21, says: /holds the address of machines\[1\]\.address/ },
     ],
     [
       'a class with fewer addresses than machines',
-      (text) => withClass(text, choosing.replace('10.0.0.59', '10.0.0.50')),
+      (text) => withClass(text, selectorClassKeys.replace('10.0.0.59', '10.0.0.50')),
       { path: 'classes.big.addresses', line: 21, says: /holds 1 addresses for 2 machines/ },
     ],
     [
       'a selector without a count',
-      (text) => withClass(text, choosing.replace('count: 2,\n    ', '')),
+      (text) => withClass(text, selectorClassKeys.replace('count: 2,\n    ', '')),
       { path: 'classes.big', line: 16, says: /selector and count together/ },
     ],
     [
@@ -242,7 +242,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       (text) =>
         withClass(
           text,
-          `${choosing},\n    network: { bond: { mode: active-backup, members: [{ mac: '52:54:00:00:00:09' }] } }`,
+          `${selectorClassKeys},\n    network: { bond: { mode: active-backup, members: [{ mac: '52:54:00:00:00:09' }] } }`,
         ),
       { path: 'classes.big.network.bond.members[0].mac', line: 22, says: /would fit one machine of the class/ },
     ],

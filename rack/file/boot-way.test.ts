@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { exampleSpec } from '../../talos/testing/example-request.ts';
-import { withBootWay } from './boot-way.ts';
+import { withBootSettings } from './boot-way.ts';
 
 const example = exampleSpec();
 const [entry] = example.machines;
@@ -19,33 +19,33 @@ const rackWith = (rack: Partial<RackSpec['boot']>, own: Partial<typeof entry> = 
 
 describe('boot settings from the rack file', () => {
   it('adds nothing if the rack file sets none', () => {
-    expect([withBootWay(boot, example), withBootWay(disk, example)]).toEqual([boot, disk]);
+    expect([withBootSettings(boot, example), withBootSettings(disk, example)]).toEqual([boot, disk]);
   });
 
   it("prefers the machine's setting to the rack's", () => {
     const rack = { through: 'uefi-http', localDisk: 'exit' } as const;
-    expect(withBootWay(boot, rackWith(rack))).toEqual({ ...boot, through: 'uefi-http' });
-    expect(withBootWay(disk, rackWith(rack))).toEqual({ ...disk, through: 'exit' });
+    expect(withBootSettings(boot, rackWith(rack))).toEqual({ ...boot, through: 'uefi-http' });
+    expect(withBootSettings(disk, rackWith(rack))).toEqual({ ...disk, through: 'exit' });
     const own = { boot: { through: 'ipxe', localDisk: 'silence' } } as const;
-    expect(withBootWay(boot, rackWith(rack, own))).toEqual({ ...boot, through: 'ipxe' });
-    expect(withBootWay(disk, rackWith(rack, own))).toEqual(disk);
-    expect(withBootWay(boot, rackWith(rack, { boot: { through: 'auto' } }))).toEqual(boot);
+    expect(withBootSettings(boot, rackWith(rack, own))).toEqual({ ...boot, through: 'ipxe' });
+    expect(withBootSettings(disk, rackWith(rack, own))).toEqual(disk);
+    expect(withBootSettings(boot, rackWith(rack, { boot: { through: 'auto' } }))).toEqual(boot);
   });
 
   it('passes the maintenance configs of rack, class and machine, in that order', () => {
     const classes = { big: { maintenanceConfig: [document('class')] } };
     const own = { class: 'big', maintenanceConfig: [document('own')] };
     const spec = rackWith({ maintenanceConfig: [document('rack')] }, own, { classes });
-    const intent = withBootWay(boot, spec);
+    const intent = withBootSettings(boot, spec);
     const config = intent.kind === 'boot' ? intent.config : undefined;
     expect([...(config ?? '').matchAll(/name: (\w+)/g)].map(([, name]) => name)).toEqual(['rack', 'class', 'own']);
   });
 
   it('passes no maintenance config to an unknown or held machine', () => {
     const spec = rackWith({ maintenanceConfig: [document('rack')] });
-    expect(withBootWay({ kind: 'boot' }, spec)).toEqual({ kind: 'boot' });
-    expect(withBootWay({ kind: 'boot', machine: 'mac-of-a-candidate' }, spec)).not.toHaveProperty('config');
+    expect(withBootSettings({ kind: 'boot' }, spec)).toEqual({ kind: 'boot' });
+    expect(withBootSettings({ kind: 'boot', machine: 'mac-of-a-candidate' }, spec)).not.toHaveProperty('config');
     const held = { kind: 'hold', reason: 'two entries mean it' } as const;
-    expect(withBootWay(held, spec)).toBe(held);
+    expect(withBootSettings(held, spec)).toBe(held);
   });
 });

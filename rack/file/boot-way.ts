@@ -7,7 +7,7 @@ import { renderMaintenanceConfig } from '../../talos/index.ts';
  * and the config that Talos starts with in maintenance mode. Only machines in the rack file get that config, never an
  * unknown machine that is allowed to boot.
  */
-export function withBootWay(intent: BootIntent, spec: RackSpec): BootIntent {
+export function withBootSettings(intent: BootIntent, spec: RackSpec): BootIntent {
   if (intent.kind === 'hold') return intent;
   const entry = spec.machines.find(({ name }) => name === intent.machine);
   if (intent.kind === 'local-disk') {

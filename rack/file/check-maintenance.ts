@@ -1,11 +1,11 @@
-import type { Place } from '../../core/fault.ts';
+import type { SourceLocation } from '../../core/fault.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { checkMaintenanceConfig } from '../../talos/index.ts';
 import { maintenanceConfigOf } from './boot-way.ts';
 
 interface Problem {
-  readonly place: Place;
+  readonly place: SourceLocation;
   readonly message: string;
 }
 
@@ -15,8 +15,8 @@ interface Problem {
  */
 export function maintenanceProblems(
   spec: RackSpec,
-  place: (path: readonly PropertyKey[]) => Place,
-  placeIn: (path: readonly PropertyKey[], line: number) => Place,
+  place: (path: readonly PropertyKey[]) => SourceLocation,
+  placeIn: (path: readonly PropertyKey[], line: number) => SourceLocation,
 ): Problem[] {
   const { version } = spec.talos;
   const problems: Problem[] = [];

@@ -27,20 +27,22 @@ export function describeIssue(issue: z.core.$ZodIssue): readonly Problem[] {
       return [{ path: issue.path, message: `unknown value; allowed: ${issue.values.map(String).join(', ')}` }];
     case 'invalid_union':
       if (!issue.path.includes('storage')) return [{ path: issue.path, message: issue.message }];
-      return nearest(issue.errors).flatMap((one) => describeIssue({ ...one, path: [...issue.path, ...one.path] }));
+      return closestUnionIssues(issue.errors).flatMap((one) =>
+        describeIssue({ ...one, path: [...issue.path, ...one.path] }),
+      );
     default:
       return [{ path: issue.path, message: issue.message }];
   }
 }
 
 /** Returns the issues of the union member that was most likely intended: the one with the fewest unknown keys. */
-function nearest(forms: readonly (readonly z.core.$ZodIssue[])[]): readonly z.core.$ZodIssue[] {
-  const strangeness = (issues: readonly z.core.$ZodIssue[]) => {
+function closestUnionIssues(forms: readonly (readonly z.core.$ZodIssue[])[]): readonly z.core.$ZodIssue[] {
+  const mismatchScore = (issues: readonly z.core.$ZodIssue[]) => {
     const own = issues.filter(({ path }) => path.length === 0);
     if (own.some(({ code }) => code === 'invalid_type')) return Number.MAX_SAFE_INTEGER;
     return own.flatMap((one) => (one.code === 'unrecognized_keys' ? one.keys : [])).length;
   };
-  return forms.toSorted((one, other) => strangeness(one) - strangeness(other))[0] ?? [];
+  return forms.toSorted((one, other) => mismatchScore(one) - mismatchScore(other))[0] ?? [];
 }
 
 type JsonSchema = {

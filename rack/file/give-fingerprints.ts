@@ -4,7 +4,7 @@ import type { RackFile } from './parse-rack-file.ts';
  * Adds certificate fingerprints, keyed by machine name, to a rack file. With `all` (for those that the operator passes)
  * they override the file. With `where none was given` (for those read from consoles) the file wins.
  */
-export const giveFingerprints = (
+export const withFingerprints = (
   rackFile: RackFile,
   given: ReadonlyMap<string, string>,
   which: 'all' | 'where none was given' = 'all',

@@ -1,4 +1,4 @@
-import type { Place } from '../../core/fault.ts';
+import type { SourceLocation } from '../../core/fault.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { checkPatches, type RefusedPatch } from '../../talos/index.ts';
 import { maintenanceProblems } from './check-maintenance.ts';
@@ -15,7 +15,7 @@ export interface PatchText {
 }
 
 interface Problem {
-  readonly place: Place;
+  readonly place: SourceLocation;
   readonly message: string;
 }
 
@@ -23,17 +23,17 @@ interface Problem {
  * Validates the patches and maintenance configs of a rack file for each machine that they apply to. `sources` is keyed
  * by the patch's path in the rack file, and `place` resolves a path to its location.
  */
-export function judgePatches(
+export function validatePatches(
   spec: RackSpec,
   sources: ReadonlyMap<string, PatchText>,
-  place: (path: readonly PropertyKey[]) => Place,
+  place: (path: readonly PropertyKey[]) => SourceLocation,
 ): readonly Problem[] {
-  const placeIn = (path: readonly PropertyKey[], line: number): Place => {
+  const placeIn = (path: readonly PropertyKey[], line: number): SourceLocation => {
     const source = sources.get(place(path).path);
     return source === undefined ? place(path) : placeOf({ path: '', line }, source);
   };
   const refused = patchProblems(spec, sources);
-  const machines = machinesToJudge(spec).map(({ machine }) => machine);
+  const machines = representativeMachines(spec).map(({ machine }) => machine);
   // A rejected patch leaves no config to check for conflicts.
   const conflicts = refused.length > 0 ? [] : platformConflicts(spec, machines);
   return [
@@ -46,7 +46,7 @@ export function judgePatches(
 /** Reports each problem once, however many machines the patch applies to. */
 function patchProblems(spec: RackSpec, sources: ReadonlyMap<string, PatchText>): Problem[] {
   const seen = new Set<string>();
-  return machinesToJudge(spec).flatMap(({ machine, index }) =>
+  return representativeMachines(spec).flatMap(({ machine, index }) =>
     checkPatches(spec, machine).flatMap((refused) => {
       const source = sources.get(pathOf(refused, machine, index));
       if (source === undefined) throw new Error('a rejected patch has no source in the rack file');
@@ -60,7 +60,7 @@ function patchProblems(spec: RackSpec, sources: ReadonlyMap<string, PatchText>):
 }
 
 /** Picks representative machines: those without their own patches differ only by role and class. */
-function machinesToJudge(spec: RackSpec): { machine: MachineSpec; index: number }[] {
+function representativeMachines(spec: RackSpec): { machine: MachineSpec; index: number }[] {
   const kinds = new Set<string>();
   const named = spec.machines.flatMap((machine, index) => {
     const kind = `${machine.role} ${machine.class ?? ''}`;
@@ -89,7 +89,7 @@ function pathOf({ layer, index }: RefusedPatch, machine: MachineSpec, machineInd
   }
 }
 
-function placeOf({ path, line = 1 }: Pick<RefusedPatch, 'path' | 'line'>, source: PatchText): Place {
+function placeOf({ path, line = 1 }: Pick<RefusedPatch, 'path' | 'line'>, source: PatchText): SourceLocation {
   const at = source.firstLine + line - 1;
   const column = (source.lines[at - 1] ?? '').search(/\S/) + 1;
   const where = [source.path, path].filter((part) => part !== '').join(' ');

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import type { Place } from '../../core/fault.ts';
+import type { SourceLocation } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import { selectorProblem } from './classes/class-selector.ts';
 import type { PatchText } from './judge-patches.ts';
-import { parseRackDocument, type RackFile, refusal } from './parse-rack-file.ts';
+import { invalidRackFileFault, parseRackDocument, type RackFile } from './parse-rack-file.ts';
 import { loadPlatformValues } from './platform/load-platform-values.ts';
 import { withPlatformPatches } from './platform/platform-patches.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
@@ -25,9 +25,9 @@ export async function loadRackFile(
   { file, text, directory }: RackFileSource,
   files: Pick<Files, 'readText'>,
 ): Promise<RackFile> {
-  const { document, parsed } = parseOnce(file, text);
-  const unclear = selectorProblems(parsed);
-  if (unclear.length > 0) throw refusal(file, unclear);
+  const { document, parsed } = parseCached(file, text);
+  const invalidSelectors = selectorProblems(parsed);
+  if (invalidSelectors.length > 0) throw invalidRackFileFault(file, invalidSelectors);
   const names = new Set<string>();
   mapPatches(parsed.spec, (patch) => {
     if (patch.file !== undefined) names.add(patch.file);
@@ -61,10 +61,10 @@ export async function loadRackFile(
   });
   if (problems.length === 0 && sources.size > 0) {
     // Imported lazily: it loads the full Talos config schema, which most rack files do not need.
-    const { judgePatches } = await import('./judge-patches.ts');
-    problems.push(...judgePatches(spec, sources, document.place));
+    const { validatePatches } = await import('./judge-patches.ts');
+    problems.push(...validatePatches(spec, sources, document.place));
   }
-  if (problems.length > 0) throw refusal(file, problems);
+  if (problems.length > 0) throw invalidRackFileFault(file, problems);
   return { ...parsed, spec: withPlatformPatches(spec) };
 }
 
@@ -76,17 +76,17 @@ interface Parsed {
 }
 
 /** Caches the last parse. Watching commands reload the same text repeatedly, and 1,000 machines take about 0.3 s. */
-let last: Parsed | undefined;
+let lastParsed: Parsed | undefined;
 
-function parseOnce(file: string, text: string): Parsed {
-  if (last?.file !== file || last.text !== text) {
+function parseCached(file: string, text: string): Parsed {
+  if (lastParsed?.file !== file || lastParsed.text !== text) {
     const document = readRackDocument(file, text);
-    last = { file, text, document, parsed: parseRackDocument(document) };
+    lastParsed = { file, text, document, parsed: parseRackDocument(document) };
   }
-  return last;
+  return lastParsed;
 }
 
-const selectorProblems = ({ spec, place }: RackFile): { place: Place; message: string }[] =>
+const selectorProblems = ({ spec, place }: RackFile): { place: SourceLocation; message: string }[] =>
   Object.entries(spec.classes ?? {}).flatMap(([name, { selector }]) => {
     const message = selector === undefined ? undefined : selectorProblem(selector);
     return message === undefined ? [] : [{ place: place(['classes', name, 'selector']), message }];

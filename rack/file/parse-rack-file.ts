@@ -1,11 +1,11 @@
 import { withNodeAgent } from '../../cluster/index.ts';
-import type { Place } from '../../core/fault.ts';
+import type { SourceLocation } from '../../core/fault.ts';
 import { rackSpecSchema } from '../../core/rack-spec/check-rack-spec.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { describeIssue } from './describe-issue.ts';
 import { platformProblems } from './platform/check-platform.ts';
-import { withNeededExtensions } from './platform/needed-extensions.ts';
+import { withRequiredExtensions } from './platform/needed-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 import { rackFileInvalid } from './rack-file-faults.ts';
 
@@ -13,7 +13,7 @@ import { rackFileInvalid } from './rack-file-faults.ts';
 export interface RackFile {
   readonly file: string;
   readonly spec: RackSpec;
-  readonly place: (path: readonly PropertyKey[]) => Place;
+  readonly place: (path: readonly PropertyKey[]) => SourceLocation;
 }
 
 /**
@@ -25,19 +25,19 @@ export const parseRackFile = (file: string, text: string): RackFile => parseRack
 /** Like `parseRackFile`, for a document that is already parsed as YAML. */
 export function parseRackDocument(document: RackDocument): RackFile {
   const { file, place, problems, source } = document;
-  if (problems.length > 0) throw refusal(file, problems);
+  if (problems.length > 0) throw invalidRackFileFault(file, problems);
   const parsed = rackSpecSchema.safeParse(document.values);
   if (!parsed.success) {
-    throw refusal(
+    throw invalidRackFileFault(
       file,
       parsed.error.issues
         .flatMap((issue) => describeIssue(issue))
         .map(({ path, message }) => ({ place: place(path), message })),
     );
   }
-  const spec = withNeededExtensions(withNodeAgent(parsed.data));
+  const spec = withRequiredExtensions(withNodeAgent(parsed.data));
   const platform = platformProblems(spec).map(({ path, message }) => ({ place: place(path), message }));
-  if (platform.length > 0) throw refusal(file, platform);
+  if (platform.length > 0) throw invalidRackFileFault(file, platform);
   // Inline patches keep their source text, because Talos parses some scalars differently from a YAML 1.2 parser.
   const asWritten = mapPatches(spec, (patch, path) => {
     const written = patch.inline === undefined ? undefined : source([...path, 'inline']);
@@ -50,7 +50,7 @@ export function parseRackDocument(document: RackDocument): RackFile {
  * Builds the `installer/rack-file-invalid` fault. Also used when the hardware contradicts the rack file, such as a
  * selector that matches two disks.
  */
-export function refusal(file: string, problems: readonly { place: Place; message: string }[]) {
+export function invalidRackFileFault(file: string, problems: readonly { place: SourceLocation; message: string }[]) {
   const lines = problems.map(({ place, message }) => {
     const elsewhere = place.file === file ? '' : `${place.file}, `;
     const where =

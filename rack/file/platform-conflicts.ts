@@ -1,39 +1,40 @@
-import { dig, isCozystack, nodeNeeds, selectComponents } from '../../cluster/index.ts';
+import { dig, isCozystack, nodeRequirements, selectComponents } from '../../cluster/index.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type OwnParts, ownParts } from '../../talos/index.ts';
+import { type BuiltInComponents, builtInComponents } from '../../talos/index.ts';
 import { createdFiles, withPlatformPatches } from './platform/platform-patches.ts';
 
 /** Lists, without duplicates, where the operator's patches make Talos do something that the platform also does. */
 export function platformConflicts(spec: RackSpec, machines: readonly MachineSpec[]): readonly string[] {
   if (spec.platform === undefined) return [];
   const patched = withPlatformPatches(spec);
-  const parts = machines.map((machine) => ownParts(patched, machine));
+  const parts = machines.map((machine) => builtInComponents(patched, machine));
   return [...new Set(parts.flatMap((own) => [...networkConflicts(spec, own), ...fileConflicts(spec, own)]))];
 }
 
-function networkConflicts(spec: RackSpec, { hasPodNetwork, hasProxy }: OwnParts): string[] {
+function networkConflicts(spec: RackSpec, { hasPodNetwork, hasProxy }: BuiltInComponents): string[] {
   const { components } = selectComponents(spec.platform, spec.cluster.cni);
   if (!isCozystack(spec) && components.every(({ provides }) => provides !== 'network')) return [];
-  const routes = String(dig(spec.platform?.values, 'cilium', 'kubeProxyReplacement')) !== 'false';
+  const replacesKubeProxy = String(dig(spec.platform?.values, 'cilium', 'kubeProxyReplacement')) !== 'false';
   return [
     ...(hasPodNetwork ? ['installs a CNI, but a patch also enables the Talos CNI; allowed: one of the two'] : []),
-    ...(hasProxy && routes
+    ...(hasProxy && replacesKubeProxy
       ? ['replaces kube-proxy with Cilium, but a patch enables kube-proxy; allowed: one of the two']
       : []),
   ];
 }
 
 const settingsIn = (text: string) => text.match(/\S+ *= *\S+/g) ?? [];
-const tight = (text: string) => text.replaceAll(' ', '');
+const withoutSpaces = (text: string) => text.replaceAll(' ', '');
 
 /** Finds files that both the platform and a patch create. Talos fails to boot if a file is created twice. */
-const fileConflicts = (spec: RackSpec, { files }: OwnParts): string[] =>
-  nodeNeeds(spec)
+const fileConflicts = (spec: RackSpec, { files }: BuiltInComponents): string[] =>
+  nodeRequirements(spec)
     .flatMap(({ config }) => createdFiles(config))
     .flatMap(({ path, content }) => {
       const [only, ...more] = files.filter((one) => one.path === path);
       const settings = settingsIn(content);
-      return more.length === 0 && settings.every((one) => tight(only?.content ?? '').includes(tight(one)))
+      return more.length === 0 &&
+        settings.every((one) => withoutSpaces(only?.content ?? '').includes(withoutSpaces(one)))
         ? []
         : `needs ${path}, which a patch also writes; allowed: one such file, under patches.all, with ${settings.join(' and ')}`;
     });

@@ -1,10 +1,10 @@
 import { CORE_SCHEMA, load } from 'js-yaml';
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
-import type { Place } from '../../core/fault.ts';
+import type { SourceLocation } from '../../core/fault.ts';
 import { renderPath } from '../../core/rack-spec/check-rack-spec.ts';
 
 /** The source text of a value, and the line on which it starts. */
-export interface WrittenValue {
+export interface ValueSource {
   readonly text: string;
   readonly firstLine: number;
 }
@@ -13,16 +13,16 @@ export interface WrittenValue {
 export interface RackDocument {
   readonly file: string;
   readonly values: unknown;
-  readonly problems: readonly { readonly place: Place; readonly message: string }[];
+  readonly problems: readonly { readonly place: SourceLocation; readonly message: string }[];
   /** Returns the location of a path, or of its nearest ancestor if the path does not exist. */
-  readonly place: (path: readonly PropertyKey[]) => Place;
+  readonly place: (path: readonly PropertyKey[]) => SourceLocation;
   /** Returns the source text at a path, or `undefined` if the path does not exist. */
-  readonly source: (path: readonly PropertyKey[]) => WrittenValue | undefined;
+  readonly source: (path: readonly PropertyKey[]) => ValueSource | undefined;
 }
 
 /** Parses a rack file as YAML. Source positions are computed on first use, because that is the slowest part. */
 export function readRackDocument(file: string, text: string): RackDocument {
-  const values = readPlainly(text);
+  const values = parseWithoutPositions(text);
   let found: Places | undefined;
   const places = () => {
     found ??= findPlaces(text);
@@ -63,7 +63,7 @@ export function readRackDocument(file: string, text: string): RackDocument {
  * Parses values without source positions. Returns `undefined` for invalid YAML, and for features on which the two
  * parsers could disagree: directives, aliases and custom tags.
  */
-function readPlainly(text: string): unknown {
+function parseWithoutPositions(text: string): unknown {
   if (/^%/m.test(text)) return undefined;
   try {
     return load(text, { schema: CORE_SCHEMA, maxAliases: 0 });

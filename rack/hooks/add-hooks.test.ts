@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Journal } from '../../core/journal/journal.ts';
-import { type GateAnswer, pass, wait } from '../../core/plan/gate.ts';
+import { type GateVerdict, pass, wait } from '../../core/plan/gate.ts';
 import { overrideGates } from '../../core/plan/override-gates.ts';
 import { runPlan } from '../../core/plan/run-plan.ts';
 import { done, type Step, todo } from '../../core/plan/step.ts';
@@ -15,7 +15,7 @@ const all = (['before-run', 'before-machine', 'after-machine', 'after-run'] as c
 const never = new AbortController().signal;
 
 /** Drains and boots two machines, skipping those in `isDone`. Returns the steps and hook calls in order. */
-async function run(answer: (about: string) => GateAnswer, isDone: readonly string[] = [], overrides = new Map()) {
+async function run(answer: (about: string) => GateVerdict, isDone: readonly string[] = [], overrides = new Map()) {
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
   const did: string[] = [];

@@ -1,11 +1,11 @@
 import { defineFault } from '../../core/fault.ts';
-import type { Gate, GateAnswer } from '../../core/plan/gate.ts';
+import type { Gate, GateVerdict } from '../../core/plan/gate.ts';
 import { done, type Plan, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
-import { beforeMachines, isBeginning } from '../control/before-machines.ts';
+import { disruptsMachine, gateMachineStart } from '../control/before-machines.ts';
 
 const notReady = defineFault<{ hook: string; reason: string; span: number }>('rack/hook-not-ready', {
   kind: 'operator',
@@ -17,7 +17,7 @@ const notReady = defineFault<{ hook: string; reason: string; span: number }>('ra
 });
 
 /** Calls one hook once, for a machine or for the run. */
-export type AskHook = (hook: Hook, machine: string | undefined, signal: AbortSignal) => Promise<GateAnswer>;
+export type CallHook = (hook: Hook, machine: string | undefined, signal: AbortSignal) => Promise<GateVerdict>;
 
 /**
  * Adds hooks to a plan. `before-run` and `after-run` hooks become its first and last steps. `before-machine` hooks
@@ -26,36 +26,38 @@ export type AskHook = (hook: Hook, machine: string | undefined, signal: AbortSig
 export function addHooks(
   plan: Plan,
   hooks: readonly Hook[],
-  { ask, clock }: { readonly ask: AskHook; readonly clock: Pick<Clock, 'monotonic'> },
+  { ask, clock }: { readonly ask: CallHook; readonly clock: Pick<Clock, 'monotonic'> },
 ): Plan {
   if (hooks.length === 0 || plan.length === 0) return plan;
   const at = (when: Hook['when']) => hooks.filter((hook) => hook.when === when);
-  const gateOf = (hook: Hook, machine?: string) => patientGate(hook, (signal) => ask(hook, machine, signal), clock);
+  const gateOf = (hook: Hook, machine?: string) => hookGate(hook, (signal) => ask(hook, machine, signal), clock);
 
-  const { steps: guarded, begun } = beforeMachines(plan, (step) =>
-    isBeginning(step) ? at('before-machine').map((hook) => gateOf(hook, step.machine)) : [],
+  const { steps: guarded, begun } = gateMachineStart(plan, (step) =>
+    disruptsMachine(step) ? at('before-machine').map((hook) => gateOf(hook, step.machine)) : [],
   );
   const first = at('before-run').map((hook) => hookStep(hook, gateOf(hook), []));
-  const behind = at('after-machine');
-  const lasts = new Map(behind.length === 0 ? [] : lastSteps(guarded).map(({ id, machine = '' }) => [id, machine]));
-  const whole = guarded.flatMap((step): readonly Step[] => {
+  const afterMachineHooks = at('after-machine');
+  const machineByLastStep = new Map(
+    afterMachineHooks.length === 0 ? [] : lastSteps(guarded).map(({ id, machine = '' }) => [id, machine]),
+  );
+  const allSteps = guarded.flatMap((step): readonly Step[] => {
     const after = step.after.flatMap((id) => {
-      const machine = lasts.get(id);
+      const machine = machineByLastStep.get(id);
       const isOther = machine !== undefined && machine !== step.machine;
-      return isOther ? behind.map((hook) => idOf(hook, machine)) : [id];
+      return isOther ? afterMachineHooks.map((hook) => idOf(hook, machine)) : [id];
     });
-    const machine = lasts.get(step.id);
+    const machine = machineByLastStep.get(step.id);
     // Skip the hook for a machine that this run has not changed.
     const isTouched = () => machine !== undefined && begun.has(machine);
     return [
       { ...step, after: after.length === 0 ? first.map(({ id }) => id) : after },
       ...(machine === undefined
         ? []
-        : behind.map((hook) => hookStep(hook, gateOf(hook, machine), [step.id], { machine, isTouched }))),
+        : afterMachineHooks.map((hook) => hookStep(hook, gateOf(hook, machine), [step.id], { machine, isTouched }))),
     ];
   });
-  const all = whole.map(({ id }) => id);
-  return [...first, ...whole, ...at('after-run').map((hook) => hookStep(hook, gateOf(hook), all))];
+  const all = allSteps.map(({ id }) => id);
+  return [...first, ...allSteps, ...at('after-run').map((hook) => hookStep(hook, gateOf(hook), all))];
 }
 
 const idOf = ({ name }: Hook, machine?: string) => `hook-${name}${machine === undefined ? '' : `/${machine}`}`;
@@ -67,7 +69,7 @@ function hookStep(
   after: readonly string[],
   about?: { readonly machine: string; readonly isTouched: () => boolean },
 ): Step {
-  let hasAgreed = false;
+  let hasPassed = false;
   return {
     id: idOf(hook, about?.machine),
     title: `Run hook ${hook.name}${about === undefined ? '' : ` for ${about.machine}`}`,
@@ -75,9 +77,9 @@ function hookStep(
     after,
     timeout: minutes(hook.minutes),
     gates: [gate],
-    check: async () => (hasAgreed || about?.isTouched() === false ? done : todo('has not run yet')),
+    check: async () => (hasPassed || about?.isTouched() === false ? done : todo('has not run yet')),
     async apply() {
-      hasAgreed = true;
+      hasPassed = true;
     },
   };
 }
@@ -86,15 +88,15 @@ function hookStep(
 const lastSteps = (plan: Plan): Plan =>
   plan.filter(
     (step) =>
-      isBeginning(step) && !plan.some(({ machine, after }) => machine === step.machine && after.includes(step.id)),
+      disruptsMachine(step) && !plan.some(({ machine, after }) => machine === step.machine && after.includes(step.id)),
   );
 
 /**
  * A gate that fails if the hook stays not ready beyond its timeout. That is separate from the guarded step's timeout.
  */
-function patientGate(
+function hookGate(
   { name, minutes: span }: Hook,
-  ask: (signal: AbortSignal) => Promise<GateAnswer>,
+  ask: (signal: AbortSignal) => Promise<GateVerdict>,
   clock: Pick<Clock, 'monotonic'>,
 ): Gate {
   let since: Millis | undefined;

@@ -5,12 +5,12 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { runProgramFor } from '../../bin/adapters/host/run-program.ts';
 import { openHttp } from '../../bin/adapters/sockets/http/open-http.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
-import { askHook } from './ask-hook.ts';
+import { callHook } from './ask-hook.ts';
 
 const question = { hook: 'ops', when: 'before-machine', rack: 'lab', run: 'a1b2c3', machine: 'cp-1' } as const;
 const { signal } = new AbortController();
 const ask = (more: Partial<Hook>) =>
-  askHook(
+  callHook(
     { name: 'ops', when: 'before-machine', minutes: 1, ...more },
     question,
     { runProgram: runProgramFor(undefined), openHttp },

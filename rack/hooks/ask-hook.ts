@@ -1,5 +1,5 @@
 import { defineFault } from '../../core/fault.ts';
-import { type GateAnswer, pass, stop } from '../../core/plan/gate.ts';
+import { type GateVerdict, pass, stop } from '../../core/plan/gate.ts';
 import type { OpenHttp, RunProgram } from '../../core/ports.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
@@ -14,7 +14,7 @@ const refused = defineFault<{ hook: string; says: string }>('rack/hook-refused',
 });
 
 /** The JSON payload of a hook, sent on standard input or as the request body. */
-export interface HookQuestion {
+export interface HookPayload {
   readonly hook: string;
   readonly when: Hook['when'];
   readonly rack: string;
@@ -30,46 +30,46 @@ export interface HookPorts {
 }
 
 /** Timeout for one call. */
-const patience: Millis = seconds(60);
+const callTimeout: Millis = seconds(60);
 /** The exit code for "not ready yet": EX_TEMPFAIL in sysexits.h. */
-const notYet = 75;
-const notYetStatus: ReadonlySet<number> = new Set([423, 425, 429, 503]);
-const mostWords = 200;
+const tempFailExitCode = 75;
+const retryableStatuses: ReadonlySet<number> = new Set([423, 425, 429, 503]);
+const maxMessageLength = 200;
 
 /**
  * Calls a hook once. Exit code 0 or a 2xx status passes. Exit code 75 or status 423, 425, 429 or 503 means not ready
  * yet. Anything else rejects the operation.
  */
-export async function askHook(
+export async function callHook(
   { name, program = [], url }: Hook,
-  question: HookQuestion,
+  payload: HookPayload,
   { runProgram, openHttp }: HookPorts,
   { directory, signal }: { readonly directory: string; readonly signal: AbortSignal },
-): Promise<GateAnswer> {
-  const body = JSON.stringify(question);
-  const inTime = AbortSignal.any([signal, AbortSignal.timeout(patience)]);
+): Promise<GateVerdict> {
+  const body = JSON.stringify(payload);
+  const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(callTimeout)]);
   if (url !== undefined) {
     const headers = { 'content-type': 'application/json' };
-    const answer = await openHttp({ method: 'POST', url, headers, body }, inTime);
-    const says = wordsOf(await startOf(answer.body)) ?? `HTTP status ${answer.status}`;
+    const answer = await openHttp({ method: 'POST', url, headers, body }, combinedSignal);
+    const says = lastLineOf(await readBodyStart(answer.body)) ?? `HTTP status ${answer.status}`;
     if (answer.status >= 200 && answer.status < 300) return pass;
-    return notYetStatus.has(answer.status) ? waitFor(name, says) : stop(refused({ hook: name, says }));
+    return retryableStatuses.has(answer.status) ? waitFor(name, says) : stop(refused({ hook: name, says }));
   }
-  const { exitCode, output } = await runProgram({ argv: program, directory, input: body }, inTime);
-  const says = wordsOf(output) ?? (exitCode === undefined ? 'killed by a signal' : `exit code ${exitCode}`);
+  const { exitCode, output } = await runProgram({ argv: program, directory, input: body }, combinedSignal);
+  const says = lastLineOf(output) ?? (exitCode === undefined ? 'killed by a signal' : `exit code ${exitCode}`);
   if (exitCode === 0) return pass;
-  return exitCode === notYet ? waitFor(name, says) : stop(refused({ hook: name, says }));
+  return exitCode === tempFailExitCode ? waitFor(name, says) : stop(refused({ hook: name, says }));
 }
 
-const waitFor = (name: string, says: string): GateAnswer => ({
+const waitFor = (name: string, says: string): GateVerdict => ({
   ...{ kind: 'wait', reason: `hook ${name} is not ready: ${says}`, isPatient: true },
 });
 
 /** The last line of the output is shown to the operator. */
-const wordsOf = (text: string): string | undefined =>
-  text.trim().split('\n').at(-1)?.trim().slice(0, mostWords) || undefined;
+const lastLineOf = (text: string): string | undefined =>
+  text.trim().split('\n').at(-1)?.trim().slice(0, maxMessageLength) || undefined;
 
-async function startOf(body: AsyncIterable<Uint8Array>): Promise<string> {
+async function readBodyStart(body: AsyncIterable<Uint8Array>): Promise<string> {
   let text = '';
   const decoder = new TextDecoder();
   for await (const chunk of body) {

@@ -1,7 +1,7 @@
 import type { Plan } from '../../core/plan/step.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 import { addHooks } from './add-hooks.ts';
-import { askHook } from './ask-hook.ts';
+import { callHook } from './ask-hook.ts';
 
 /** Adds the rack file's hooks to a plan. */
 export function withHooks(plan: Plan, { options, ports, run }: Pick<OpenRack, 'options' | 'ports' | 'run'>): Plan {
@@ -10,7 +10,7 @@ export function withHooks(plan: Plan, { options, ports, run }: Pick<OpenRack, 'o
   return addHooks(plan, hooks, {
     clock: ports.clock,
     ask: (hook, machine, signal) =>
-      askHook(
+      callHook(
         hook,
         { hook: hook.name, when: hook.when, rack, run, ...(machine === undefined ? {} : { machine }) },
         ports,

@@ -5,9 +5,9 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 
 /** A silence expires this long after its run is killed. */
-const span: Millis = minutes(5);
+const silenceDuration: Millis = minutes(5);
 const renewEvery: Millis = minutes(2);
-const patience: Millis = seconds(10);
+const requestTimeout: Millis = seconds(10);
 
 export interface SilenceAlerts {
   readonly spec: Pick<RackSpec, 'name' | 'alerts'>;
@@ -30,14 +30,14 @@ export async function silenceAlerts({ spec, run, openHttp, clock, emit }: Silenc
   const startsAt = clock.now().toISOString();
   let id: string | undefined;
   const call = async (what: Parameters<OpenHttp>[0]): Promise<string> => {
-    const answer = await openHttp(what, AbortSignal.timeout(patience));
+    const answer = await openHttp(what, AbortSignal.timeout(requestTimeout));
     const text = await textOf(answer);
     if (answer.status !== 200) throw new Error(`Alertmanager returned HTTP ${answer.status}: ${text.slice(0, 200)}`);
     return text;
   };
   const renew = async () => {
     const endsAt = clock.now();
-    endsAt.setTime(endsAt.getTime() + span);
+    endsAt.setTime(endsAt.getTime() + silenceDuration);
     const body = JSON.stringify({
       ...(id === undefined ? {} : { id }),
       matchers: Object.entries(alerts.matchers).map(([label, value]) => ({
@@ -52,16 +52,16 @@ export async function silenceAlerts({ spec, run, openHttp, clock, emit }: Silenc
     const text = await call({ method: 'POST', url: `${base}/silences`, headers, body });
     id = (JSON.parse(text) as { silenceID: string }).silenceID;
   };
-  const tell = (thrown: unknown) =>
+  const warn = (thrown: unknown) =>
     emit({ type: 'plan.doubted', reason: `Alerts are not silenced: ${faultFrom(thrown).message}` });
 
   const ended = new AbortController();
-  await renew().catch(tell);
+  await renew().catch(warn);
   const renewing = (async () => {
     for (;;) {
       await clock.sleep(renewEvery, ended.signal);
       if (ended.signal.aborted) return;
-      await renew().catch(tell);
+      await renew().catch(warn);
     }
   })();
   return async () => {

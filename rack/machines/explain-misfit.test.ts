@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { diskSelector } from '../../core/rack-spec/keys/disk-selector.ts';
 import { recordedDisks } from '../../test/recorded/recorded-disks.ts';
 import { idOf, resolveDisk } from './choosing/resolve-disk.ts';
-import { explainMisfit, renderWish } from './explain-misfit.ts';
+import { explainDiskMismatch, renderDiskSelector } from './explain-misfit.ts';
 
 describe('disk selectors against disks recorded from a real Talos', () => {
   it.each([
@@ -37,10 +37,10 @@ describe('disk selectors against disks recorded from a real Talos', () => {
   ])('%j matches no disk and gets a hint', (selector, words) => {
     const resolution = resolveDisk(selector, recordedDisks);
     expect(resolution.kind).toBe('none');
-    expect(explainMisfit(selector, resolution.kind === 'none' ? resolution.disks : [])).toMatch(words);
+    expect(explainDiskMismatch(selector, resolution.kind === 'none' ? resolution.disks : [])).toMatch(words);
   });
 
   it('formats a selector', () => {
-    expect(renderWish({ transport: 'sata', minSizeGB: 900 })).toBe('transport sata, minSizeGB 900');
+    expect(renderDiskSelector({ transport: 'sata', minSizeGB: 900 })).toBe('transport sata, minSizeGB 900');
   });
 });

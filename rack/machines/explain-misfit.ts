@@ -2,7 +2,7 @@ import type { Disk } from '../../core/machines/machine.ts';
 import type { DiskSelector } from '../../core/rack-spec/rack-spec.ts';
 import { storageDisks } from './choosing/resolve-disk.ts';
 
-type Clue = (selector: DiskSelector, disks: readonly Disk[]) => string | undefined;
+type MismatchHint = (selector: DiskSelector, disks: readonly Disk[]) => string | undefined;
 
 const pathsOf = (disks: readonly Disk[]) => disks.map(({ path }) => path).join(', ');
 
@@ -10,7 +10,7 @@ const pathsOf = (disks: readonly Disk[]) => disks.map(({ path }) => path).join('
  * Likely reasons for a selector to match nothing. Talos reads disks from sysfs, where the SCSI layer (SATA, SAS,
  * virtio-scsi and USB disks) exposes no serial number and only 16 characters of the model.
  */
-const clues: readonly Clue[] = [
+const mismatchHints: readonly MismatchHint[] = [
   ({ except = [], ...wish }, disks) => {
     const stored = storageDisks([wish], storageDisks(except, disks));
     return stored.length === 0 ? undefined : `It matches ${pathsOf(stored)}, which the rack file reserves for storage.`;
@@ -38,13 +38,13 @@ const clues: readonly Clue[] = [
 ];
 
 /** Explains why a selector matches none of these disks, and suggests a fix. */
-export function explainMisfit(selector: DiskSelector, disks: readonly Disk[]): string {
-  const found = clues.flatMap((clue) => clue(selector, disks) ?? []);
+export function explainDiskMismatch(selector: DiskSelector, disks: readonly Disk[]): string {
+  const found = mismatchHints.flatMap((clue) => clue(selector, disks) ?? []);
   return found.length === 0 ? 'Select the disk by serial or wwid, as listed here.' : found.join(' ');
 }
 
 /** Formats a selector: `wwid naa.5000c500a1b2c3d4`, `transport sata, minSizeGB 900`. */
-export const renderWish = ({ except: _, ...wish }: DiskSelector): string =>
+export const renderDiskSelector = ({ except: _, ...wish }: DiskSelector): string =>
   Object.entries(wish)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key} ${String(value)}`)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { fewAtOnce } from './few-at-once.ts';
+import { limitConcurrency } from './few-at-once.ts';
 
 it('runs all requests, two at a time, even if they fail', async () => {
-  const inTurn = fewAtOnce(2);
+  const inTurn = limitConcurrency(2);
   const beside: number[] = [];
   let underWay = 0;
   const ask = async () => {

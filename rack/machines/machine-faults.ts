@@ -1,6 +1,6 @@
 import { defineFault } from '../../core/fault.ts';
 
-export const noAnswer = defineFault<{
+export const machineUnreachable = defineFault<{
   name: string;
   silent: readonly string[];
   reasons: readonly string[];
@@ -38,5 +38,5 @@ const leftoverRemedy = (name: string) =>
  * Asks for a power cycle. Rebooting through the Talos API needs a client certificate, which maintenance mode does not
  * support.
  */
-export const takesItselfForInstalled = (name: string): string =>
+export const powerCycleRequired = (name: string): string =>
   `the disk was wiped, but Talos considers itself installed until it reboots: power-cycle ${name}`;

@@ -78,14 +78,14 @@ function textOf(value: unknown): string {
 export function settingsAfter(
   spec: RackSpec,
   { lastPlan }: Pick<RackMemory, 'lastPlan'>,
-  isBrought: (path: string) => boolean,
+  isApplied: (path: string) => boolean,
 ): Memory {
   const now = settingsOf(spec);
   const before = lastPlan()?.settings ?? now;
   const isThere = (path: string) => spec.machines.some(({ name }) => name === machineOf(path)?.name);
   return Object.fromEntries(
     [...new Set([...Object.keys(before), ...Object.keys(now)])].flatMap((path) => {
-      const value = isBrought(path) ? now[path] : before[path];
+      const value = isApplied(path) ? now[path] : before[path];
       return value === undefined || (machineOf(path) !== undefined && !isThere(path)) ? [] : [[path, value]];
     }),
   );
@@ -98,7 +98,7 @@ export function machineOf(path: string): { readonly name: string; readonly key: 
 }
 
 /** Whether a setting is immutable, so that a joining machine must have the cluster's value. */
-export const isForLife = (path: string): boolean =>
+export const isImmutableSetting = (path: string): boolean =>
   /^(network\.vip|cluster\.(cni|podSubnet|serviceSubnet|dnsDomain))$/.test(path);
 
 /**
@@ -113,15 +113,15 @@ export function checkSettings(
 ): void {
   const before = memory.lastPlan()?.settings;
   if (before === undefined) return;
-  const begun = (name: string) => memory.installOf(name).isBegun;
+  const isInstallStarted = (name: string) => memory.installOf(name).isBegun;
   const names = new Set(Object.keys(before).flatMap((path) => /^machines\.(.+)\.role$/.exec(path)?.[1] ?? []));
-  const anybody = [...names].some(begun);
+  const isAnyInstallStarted = [...names].some(isInstallStarted);
   const now = settingsOf(spec);
   const matters = (path: string) => {
     const of = machineOf(path);
     // Older journals have no patch digests.
     if (of?.key === 'patches' && !(path in before)) return false;
-    return of === undefined ? anybody : begun(of.name);
+    return of === undefined ? isAnyInstallStarted : isInstallStarted(of.name);
   };
   const changes = [...new Set([...Object.keys(before), ...Object.keys(now)])]
     .filter((path) => matters(path) && isFixed(path) && before[path] !== now[path])

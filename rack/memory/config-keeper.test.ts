@@ -5,7 +5,7 @@ import { exampleSpec } from '../../talos/testing/example-request.ts';
 import { fakeSecrets } from '../../talos/testing/fake-secrets.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { configKeeper } from './config-keeper.ts';
+import { configRecorder } from './config-keeper.ts';
 import { rackMemory } from './rack-memory.ts';
 import { isChangedElsewhere } from './sent-config.ts';
 
@@ -17,7 +17,7 @@ const digests = (text: string) => digestConfig(text, { minor: 'v1.13', key: fake
 async function keeper() {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
   const memory = rackMemory(journal);
-  const keep = configKeeper(exampleSpec(), { memory, secrets: { read: async () => fakeSecrets } });
+  const keep = configRecorder(exampleSpec(), { memory, secrets: { read: async () => fakeSecrets } });
   return { journal, memory, keep };
 }
 

@@ -4,7 +4,7 @@ import { contractOf, digestConfig } from '../../talos/index.ts';
 import type { RackMemory } from './rack-memory.ts';
 import type { ClusterSecrets } from './sealed/cluster-secrets.ts';
 
-interface Sending {
+interface ConfigToSend {
   readonly config: string;
   /** The machine's running config; empty if it has none. */
   readonly running: string;
@@ -13,19 +13,19 @@ interface Sending {
 }
 
 /** Records a machine config right before it is sent. */
-export type KeepConfig = (machine: string, sending: Sending) => Promise<void>;
+export type RecordConfig = (machine: string, sending: ConfigToSend) => Promise<void>;
 
-export const configKeeper =
+export const configRecorder =
   (
     { talos }: Pick<RackSpec, 'talos'>,
     {
       memory,
       secrets,
     }: {
-      readonly memory: Pick<RackMemory, 'keepConfig' | 'sentConfig'>;
+      readonly memory: Pick<RackMemory, 'recordConfig' | 'sentConfig'>;
       readonly secrets: Pick<ClusterSecrets, 'read'>;
     },
-  ): KeepConfig =>
+  ): RecordConfig =>
   async (machine, { config, running, isPart }) => {
     const key = (await secrets.read())?.clusterSecret;
     const last = isPart ? memory.sentConfig(machine) : { values: {}, replaced: {} };
@@ -36,7 +36,7 @@ export const configKeeper =
       (place) => running !== '' && values[place] !== before[place],
     );
     const of = (digests: Memory) => Object.fromEntries(changed.map((place) => [place, digests[place] ?? '']));
-    await memory.keepConfig(machine, {
+    await memory.recordConfig(machine, {
       values: isPart ? { ...last.values, ...of(values) } : values,
       replaced: { ...last.replaced, ...of(before) },
     });

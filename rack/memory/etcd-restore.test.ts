@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Journal } from '../../core/journal/journal.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { emptyStepId, etcdRestore, releaseStepId, restoreStepId } from './etcd-restore.ts';
+import { etcdRestore, releaseStepId, restoreStepId, wipeEtcdStepId } from './etcd-restore.ts';
 
 it('tracks a restore from bootstrap until the controllers are released, and starts the next one clean', async () => {
   const journal = await Journal.open('journal.jsonl', { files: new MemoryFiles(), clock: new VirtualClock() });
@@ -12,12 +12,12 @@ it('tracks a restore from bootstrap until the controllers are released, and star
     return restore.stage();
   };
   // It had no data, so its step never started.
-  expect(await stageAfter('step.confirmed', emptyStepId('cp-1'))).toBeUndefined();
+  expect(await stageAfter('step.confirmed', wipeEtcdStepId('cp-1'))).toBeUndefined();
   expect(await stageAfter('step.started', restoreStepId)).toBe('told');
   expect(restore.begunOn()).toBe('cp-1');
   expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
   expect(await stageAfter('step.confirmed', releaseStepId)).toBeUndefined();
   await restore.begin('again');
-  expect([restore.stage(), journal.pastOf(emptyStepId('cp-1')).confirmed]).toEqual([undefined, false]);
+  expect([restore.stage(), journal.pastOf(wipeEtcdStepId('cp-1')).confirmed]).toEqual([undefined, false]);
   expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
 });

@@ -4,7 +4,7 @@ import { forgetSteps } from './forget-steps.ts';
 /** The step that bootstraps etcd from a backup. */
 export const restoreStepId = 'restore-etcd';
 /** The step that wipes the old etcd data on a control plane. */
-export const emptyStepId = (name: string) => `empty-etcd/${name}`;
+export const wipeEtcdStepId = (name: string) => `empty-etcd/${name}`;
 
 /** The last step of a restore. */
 export const releaseStepId = 'release-controllers';
@@ -36,7 +36,7 @@ export function etcdRestore(journal: Pick<Journal, 'entries' | 'pastOf' | 'appen
     },
     begin(reason) {
       const emptied = journal.entries.flatMap(({ record }) =>
-        record.type === 'step.confirmed' && record.step.startsWith(emptyStepId('')) ? [record.step] : [],
+        record.type === 'step.confirmed' && record.step.startsWith(wipeEtcdStepId('')) ? [record.step] : [],
       );
       return forgetSteps(journal, [restoreStepId, releaseStepId, ...emptied], reason);
     },

@@ -12,7 +12,7 @@ export function lastStarted({ entries }: Entries, steps: readonly string[]): str
  * The machine on which a step of this kind was last started, unless a run has completed since. `stepOf` returns a
  * machine's step id.
  */
-export function brokenOffAt({ entries }: Entries, stepOf: (name: string) => string): string | undefined {
+export function interruptedMachine({ entries }: Entries, stepOf: (name: string) => string): string | undefined {
   const kind = stepOf('');
   for (const { record } of entries.toReversed()) {
     if (record.type === 'run.ended' && record.outcome === 'done') return undefined;

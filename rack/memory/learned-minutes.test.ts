@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { firstHash, type JournalEntry, type JournalRecord, sealEntry } from '../../core/journal/journal-entry.ts';
-import { learnedMinutes } from './learned-minutes.ts';
+import { firstHash, hashEntry, type JournalEntry, type JournalRecord } from '../../core/journal/journal-entry.ts';
+import { measuredStepMinutes } from './learned-minutes.ts';
 
 /** Records, each with the minute at which it was written. */
 const journal = (...records: readonly (readonly [minute: number, record: JournalRecord])[]): readonly JournalEntry[] =>
   records.map(([minute, record], seq) =>
-    sealEntry({ seq, at: new Date(Date.UTC(2026, 11, 17, 0, minute)).toISOString(), record, prev: firstHash }),
+    hashEntry({ seq, at: new Date(Date.UTC(2026, 11, 17, 0, minute)).toISOString(), record, prev: firstHash }),
   );
 const run: JournalRecord = { type: 'run.started', rack: 'demo', command: 'upgrade' };
 const started = (step: string): JournalRecord => ({ type: 'step.started', step });
 const confirmed = (step: string): JournalRecord => ({ type: 'step.confirmed', step });
 
 it('derives the duration of each kind of step from the journal', () => {
-  const learned = learnedMinutes(
+  const learned = measuredStepMinutes(
     journal(
       [0, run],
       [0, started('upgrade/cp-1')],

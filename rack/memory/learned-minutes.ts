@@ -2,13 +2,13 @@ import type { JournalEntry } from '../../core/journal/journal-entry.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 
 /** Only recent samples count, because the machines may have changed. */
-const lastOnes = 10;
+const maxSamples = 10;
 
 /**
  * The median duration in minutes of each kind of step on this rack; `upgrade` covers `upgrade/cp-1` and so on. A step
  * is timed from start to confirmation. A wait-only step is timed from the previous confirmation on the same machine.
  */
-export function learnedMinutes(entries: readonly JournalEntry[]): ReadonlyMap<string, number> {
+export function measuredStepMinutes(entries: readonly JournalEntry[]): ReadonlyMap<string, number> {
   const spans = new Map<string, number[]>();
   let started = new Map<string, number>();
   let doneBefore = new Map<string, number>();
@@ -27,7 +27,7 @@ export function learnedMinutes(entries: readonly JournalEntry[]): ReadonlyMap<st
     if (begun !== undefined && now >= begun) spans.set(kind, [...(spans.get(kind) ?? []), (now - begun) / 60_000]);
     if (machine !== undefined) doneBefore.set(machine, now);
   }
-  return new Map([...spans].map(([kind, minutes]) => [kind, Math.ceil(medianOf(minutes.slice(-lastOnes)))]));
+  return new Map([...spans].map(([kind, minutes]) => [kind, Math.ceil(medianOf(minutes.slice(-maxSamples)))]));
 }
 
 function medianOf(values: readonly number[]): number {

@@ -1,4 +1,4 @@
-import type { Memory, StepPast } from '../../core/plan/step.ts';
+import type { Memory, StepHistory } from '../../core/plan/step.ts';
 import type { DiskId } from '../machines/choosing/resolve-disk.ts';
 
 /** Ids of the steps that write a machine's disk. The journal records the machine's history under them. */
@@ -10,7 +10,7 @@ export const rollbackStepId = (name: string) => `rollback/${name}`;
 export const settingsStepId = (name: string) => `settings/${name}`;
 
 /** What is journalled when a machine is told to install or reset. */
-export interface ToldMachine {
+export interface MachineSnapshot {
   /** The boot that it was in at the time. */
   readonly bootMark?: string | undefined;
   /** The disk that is written. */
@@ -19,7 +19,7 @@ export interface ToldMachine {
   readonly macs: readonly string[];
 }
 
-export interface MachinePast extends ToldMachine {
+export interface MachineHistory extends MachineSnapshot {
   /** The step was started and its outcome is unknown. */
   readonly isUncertain: boolean;
   /** The step was confirmed as done. */
@@ -27,8 +27,8 @@ export interface MachinePast extends ToldMachine {
   readonly isBegun: boolean;
 }
 
-/** Decodes the history of such a step. The inverse is `encodeTold`. */
-export function decodeMachinePast({ uncertain, confirmed, memory }: StepPast): MachinePast {
+/** Decodes the history of such a step. The inverse is `encodeMachineSnapshot`. */
+export function decodeMachineHistory({ uncertain, confirmed, memory }: StepHistory): MachineHistory {
   const { bootMark, disk } = memory ?? {};
   return {
     isUncertain: uncertain,
@@ -44,7 +44,7 @@ export function decodeMachinePast({ uncertain, confirmed, memory }: StepPast): M
 export const decodeMacs = (memory: Memory | undefined): readonly string[] =>
   (memory?.['macs'] ?? memory?.['mac'] ?? '').split(' ').filter((mac) => mac !== '');
 
-export const encodeTold = ({ bootMark, disk, macs }: ToldMachine): Memory => ({
+export const encodeMachineSnapshot = ({ bootMark, disk, macs }: MachineSnapshot): Memory => ({
   ...(bootMark === undefined ? {} : { bootMark }),
   ...(disk === undefined ? {} : { disk }),
   ...(macs.length === 0 ? {} : { macs: macs.join(' ') }),

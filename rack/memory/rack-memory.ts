@@ -14,9 +14,9 @@ import { decideRelease } from './decide-release.ts';
 import { type EtcdRestore, etcdRestore } from './etcd-restore.ts';
 import { frozenMachines, type NetworkBoots, networkBootsOf } from './frozen-machines.ts';
 import {
-  decodeMachinePast,
+  decodeMachineHistory,
   installStepId,
-  type MachinePast,
+  type MachineHistory,
   resetStepId,
   rollbackStepId,
   upgradeStepId,
@@ -30,9 +30,9 @@ import { unfinishedDisk } from './unfinished-disk.ts';
  * it is stored (the local journal).
  */
 export interface RackMemory {
-  readonly installOf: (machine: string) => MachinePast;
-  readonly resetOf: (machine: string) => MachinePast;
-  readonly upgradeOf: (machine: string) => MachinePast;
+  readonly installOf: (machine: string) => MachineHistory;
+  readonly resetOf: (machine: string) => MachineHistory;
+  readonly upgradeOf: (machine: string) => MachineHistory;
   /** etcd bootstrap was confirmed, so there is a cluster with data to lose. */
   readonly hasCluster: () => boolean;
   readonly hasKeys: () => boolean;
@@ -54,16 +54,16 @@ export interface RackMemory {
   /** See `decideRelease`. */
   readonly decideRelease: (machine: string, mac?: string) => readonly string[] | undefined;
 
-  readonly keepApproval: (approval: Omit<Extract<JournalRecord, { type: 'plan.approved' }>, 'type'>) => Promise<void>;
+  readonly recordApproval: (approval: Omit<Extract<JournalRecord, { type: 'plan.approved' }>, 'type'>) => Promise<void>;
   /** Records the overridden checks, with what was observed and the operator's reason. */
-  readonly keepOverrides: (checks: readonly CheckResult[]) => Promise<void>;
+  readonly recordOverrides: (checks: readonly CheckResult[]) => Promise<void>;
   /**
    * Records the layout of a disk that is about to be overwritten: partition offsets, types and UUIDs, and the UUIDs of
    * their contents. It helps recovery if it was the wrong disk (docs/runbooks/wrong-disk.md). A blank disk is not
    * recorded.
    */
-  readonly keepDisk: (machine: string, disk: Disk, id: DiskId) => Promise<void>;
-  readonly keepConfig: (machine: string, sent: SentConfig) => Promise<void>;
+  readonly recordDiskLayout: (machine: string, disk: Disk, id: DiskId) => Promise<void>;
+  readonly recordConfig: (machine: string, sent: SentConfig) => Promise<void>;
   /** Marks the machine as not installed, so that it can be installed again. */
   readonly forgetInstall: (machine: string, reason: string) => Promise<void>;
   /** Allows another reset of an installed machine. */
@@ -73,8 +73,8 @@ export interface RackMemory {
   /** Allows another rollback of a machine. */
   readonly allowRollback: (machine: string, reason: string) => Promise<void>;
   /** Records that an unreachable machine was removed. It is not network-booted until an operator releases it. */
-  readonly keepRemoval: (machine: string, macs: readonly string[]) => Promise<void>;
-  readonly keepNetworkBoot: (machine: string, mac: string) => Promise<void>;
+  readonly recordRemoval: (machine: string, macs: readonly string[]) => Promise<void>;
+  readonly recordNetworkBoot: (machine: string, mac: string) => Promise<void>;
   /** Ignores the machine's boot requests until an operator releases it. */
   readonly freeze: (machine: string, reason: string) => Promise<void>;
   /** `macs` identifies a removed machine; an empty list releases the frozen one. */
@@ -85,15 +85,15 @@ export interface RackMemory {
 export const volumeProvenStepId = 'volume/removed';
 
 export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append'>): RackMemory {
-  const installOf = (machine: string) => decodeMachinePast(journal.pastOf(installStepId(machine)));
+  const installOf = (machine: string) => decodeMachineHistory(journal.pastOf(installStepId(machine)));
   const forgetInstall = async (machine: string, reason: string) => {
     if (installOf(machine).isBegun)
       await journal.append({ type: 'step.permitted', step: installStepId(machine), reason });
   };
   return {
     installOf,
-    resetOf: (machine) => decodeMachinePast(journal.pastOf(resetStepId(machine))),
-    upgradeOf: (machine) => decodeMachinePast(journal.pastOf(upgradeStepId(machine))),
+    resetOf: (machine) => decodeMachineHistory(journal.pastOf(resetStepId(machine))),
+    upgradeOf: (machine) => decodeMachineHistory(journal.pastOf(upgradeStepId(machine))),
     hasCluster: () => journal.pastOf('bootstrap-etcd').confirmed,
     hasKeys: () => journal.pastOf('secrets').confirmed,
     hasVolumes: () => journal.pastOf(volumeProvenStepId).confirmed,
@@ -112,29 +112,29 @@ export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append
     frozenMachines: () => frozenMachines(journal.entries),
     networkBootsOf: (machine) => networkBootsOf(machine, journal.entries),
     decideRelease: (machine, mac) => decideRelease(journal.entries, machine, mac),
-    keepApproval: (approval) => journal.append({ type: 'plan.approved', ...approval }),
-    async keepOverrides(checks) {
+    recordApproval: (approval) => journal.append({ type: 'plan.approved', ...approval }),
+    async recordOverrides(checks) {
       for (const { check, machine, says, override } of checks) {
         if (override === undefined) continue;
         const whose = machine === undefined ? {} : { machine };
         await journal.append({ type: 'check.overridden', check, ...whose, says, reason: override });
       }
     },
-    async keepDisk(machine, { path, sizeBytes, layout = [] }, disk) {
+    async recordDiskLayout(machine, { path, sizeBytes, layout = [] }, disk) {
       if (layout.length === 0) return;
       await journal.append({ type: 'disk.kept', machine, disk, path, sizeBytes: String(sizeBytes), layout });
     },
-    keepConfig: (machine, sent) => journal.append({ type: 'config.sent', machine, ...sent }),
+    recordConfig: (machine, sent) => journal.append({ type: 'config.sent', machine, ...sent }),
     forgetInstall,
     allowReset: (machine, reason) => journal.append({ type: 'step.permitted', step: resetStepId(machine), reason }),
     allowUpgrade: (machine, reason) => journal.append({ type: 'step.permitted', step: upgradeStepId(machine), reason }),
     allowRollback: (machine, reason) =>
       journal.append({ type: 'step.permitted', step: rollbackStepId(machine), reason }),
-    async keepRemoval(machine, macs) {
+    async recordRemoval(machine, macs) {
       await journal.append({ type: 'machine.removed', machine, macs });
       await forgetInstall(machine, `${machine} was removed`);
     },
-    keepNetworkBoot: (machine, mac) => journal.append({ type: 'machine.netbooted', machine, mac }),
+    recordNetworkBoot: (machine, mac) => journal.append({ type: 'machine.netbooted', machine, mac }),
     freeze: (machine, reason) => journal.append({ type: 'machine.frozen', machine, reason }),
     release: (machine, reason, macs) => journal.append({ type: 'machine.released', machine, reason, macs }),
   };

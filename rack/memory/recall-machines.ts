@@ -3,7 +3,7 @@ import type { Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { resolveMachineClass } from '../../core/rack-spec/resolve-classes.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
-import { choosingClasses } from '../file/classes/choosing-classes.ts';
+import { selectorClasses } from '../file/classes/choosing-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { lastPlan } from './approved-plans.ts';
 import type { RackMemory } from './rack-memory.ts';
@@ -16,7 +16,7 @@ const chosen = z.object({ class: z.string(), mac: z.string() });
  * because the facts behind it may have changed. Machines of a deleted class are dropped. A machine removed while
  * unreachable has given up its slot and is restored only `withRemoved`, to resume an interrupted removal.
  */
-export function recallMachines(
+export function restoreClassMachines(
   spec: RackSpec,
   memory: Pick<RackMemory, 'lastPlan' | 'findRemoved'>,
   { withRemoved }: { readonly withRemoved: boolean },
@@ -38,16 +38,16 @@ export function recallMachines(
 }
 
 /** Returns the rack file as day-2 commands see it, including the class-selected machines recorded in the journal. */
-export async function recallRackFile(
+export async function withClassMachines(
   rackFile: RackFile,
   stateDirectory: string,
   files: Pick<Files, 'readText'>,
 ): Promise<RackFile> {
-  if (choosingClasses(rackFile.spec).length === 0) return rackFile;
+  if (selectorClasses(rackFile.spec).length === 0) return rackFile;
   const { readJournal } = await import('../../core/journal/read-journal.ts');
   const { entries } = readJournal((await files.readText(`${stateDirectory}/journal.jsonl`)) ?? '');
   const memory = { lastPlan: () => lastPlan(entries), findRemoved: removedFinder({ entries }) };
-  return { ...rackFile, spec: recallMachines(rackFile.spec, memory, { withRemoved: false }) };
+  return { ...rackFile, spec: restoreClassMachines(rackFile.spec, memory, { withRemoved: false }) };
 }
 
 function parseJson(text: string): unknown {

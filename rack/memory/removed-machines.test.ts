@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compactEntries } from '../../core/journal/compact-journal.ts';
 import type { JournalRecord } from '../../core/journal/journal.ts';
-import { sealEntry } from '../../core/journal/journal-entry.ts';
+import { hashEntry } from '../../core/journal/journal-entry.ts';
 import { frozenMachines } from './frozen-machines.ts';
-import { macsToHold, removedFinder, removedMachines, whyRemoved } from './removed-machines.ts';
+import { describeRemoval, macsToHold, removedFinder, removedMachines } from './removed-machines.ts';
 
 const entriesOf = (...records: JournalRecord[]) =>
   records.map((record) => ({ at: '2026-09-11T10:00:00.000Z', record }));
@@ -20,7 +20,7 @@ describe('removedMachines', () => {
     const entries = entriesOf(removed, installed('cp-2', 'mac-9'));
     const find = removedFinder({ entries });
     expect([find(['mac-22'])?.name, find(['mac-9'])]).toEqual(['cp-2', undefined]);
-    expect(whyRemoved(find(['mac-2'])!)).toMatch(
+    expect(describeRemoval(find(['mac-2'])!)).toMatch(
       /removed from the cluster as cp-2 .* rackwright node release cp-2 RACKFILE --mac mac-2 --reason WHY$/,
     );
   });
@@ -52,7 +52,7 @@ describe('removedMachines', () => {
 
   it('prints the release command, without --mac while the name is unambiguous', () => {
     const [one] = removedMachines(entriesOf(removed));
-    expect(whyRemoved(one!)).toMatch(/, then rackwright node release cp-2 RACKFILE --reason WHY$/);
+    expect(describeRemoval(one!)).toMatch(/, then rackwright node release cp-2 RACKFILE --reason WHY$/);
   });
 
   it('preserves removed and frozen machines across journal compaction', () => {
@@ -74,7 +74,7 @@ describe('removedMachines', () => {
     );
     fc.assert(
       fc.property(fc.array(record, { minLength: 1, maxLength: 12 }), (records) => {
-        const entries = entriesOf(...records).map((entry, at) => sealEntry({ ...entry, seq: at + 1, prev: '' }));
+        const entries = entriesOf(...records).map((entry, at) => hashEntry({ ...entry, seq: at + 1, prev: '' }));
         const checkpoint = compactEntries(entries, '2026-09-12T10:00:00.000Z')?.record;
         const kept = checkpoint?.type === 'journal.compacted' ? checkpoint.kept : [];
         expect(frozenMachines(kept)).toEqual(frozenMachines(entries));

@@ -55,7 +55,7 @@ export function removedFinder(journal: { readonly entries: readonly Entry[] }) {
 }
 
 /** Explains why a removed machine is neither network-booted nor readmitted. */
-export const whyRemoved = ({ name, macs, at, isReplaced }: RemovedMachine): string =>
+export const describeRemoval = ({ name, macs, at, isReplaced }: RemovedMachine): string =>
   `it was removed from the cluster as ${name} while unreachable (${at}), and its disk still has the old membership: ` +
   `wipe its disk, then rackwright node release ${name} RACKFILE${isReplaced ? ` --mac ${macs[0] ?? ''}` : ''} --reason WHY`;
 

@@ -1,5 +1,5 @@
 import type { Memory } from '../../core/plan/step.ts';
-import { type ConfigChange, placeOf } from '../../talos/index.ts';
+import { type ConfigChange, configValueKey } from '../../talos/index.ts';
 
 /** The last config sent to a machine, as a digest of each value, keyed by path. */
 export interface SentConfig {
@@ -17,7 +17,7 @@ export function isChangedElsewhere(
   now: Memory,
   { values, replaced }: SentConfig,
 ): boolean {
-  const place = placeOf(change);
+  const place = configValueKey(change);
   const runs = now[place] ?? '';
   return runs !== (values[place] ?? '') && runs !== replaced[place];
 }

@@ -2,9 +2,9 @@ import { defineFault, faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { MachinePower } from '../../pxe/index.ts';
-import { decideMenuKey, menuKeys, parseBootMenu, type WantedSystem } from '../../talos/index.ts';
+import { type BootMenuTarget, decideMenuKey, menuKeys, parseBootMenu } from '../../talos/index.ts';
 
-const notPicked = defineFault<{ name: string; version: string; why: string }>('rack/entry-not-picked', {
+const entryNotSelected = defineFault<{ name: string; version: string; why: string }>('rack/entry-not-picked', {
   kind: 'operator',
   exitCode: 7,
   title: ({ name, version, why }) => `Cannot select Talos ${version} in the boot menu of ${name}: ${why}`,
@@ -14,15 +14,15 @@ const notPicked = defineFault<{ name: string; version: string; why: string }>('r
 });
 
 /** Delay before power-on, while the power supply discharges and the BMC replays console output from earlier boots. */
-const rest: Millis = seconds(10);
+const powerOffDelay: Millis = seconds(10);
 /** The firmware of a large server can take ten minutes. */
-const menuWithin: Millis = minutes(15);
-const mostCharacters = 65_536;
+const menuTimeout: Millis = minutes(15);
+const maxConsoleLength = 65_536;
 
 export interface MenuBoot {
   readonly name: string;
   readonly power: Required<Pick<MachinePower, 'on' | 'followConsole'>>;
-  readonly wanted: WantedSystem;
+  readonly wanted: BootMenuTarget;
   readonly clock: Pick<Clock, 'sleep'>;
 }
 
@@ -45,7 +45,7 @@ export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, sto
   };
   const onText = (text: string, press: (keys: string) => void) => {
     if (!seen.isOn || signal.aborted) return;
-    seen.text = (seen.text + text).slice(-mostCharacters);
+    seen.text = (seen.text + text).slice(-maxConsoleLength);
     const menu = parseBootMenu(seen.text);
     // Send one key at a time, and wait for the selection to move.
     if (menu === undefined || menu.selected === seen.pressedAt) return;
@@ -59,11 +59,11 @@ export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, sto
     .followConsole(onText, over.signal)
     .catch((thrown: unknown) => giveUp(faultFrom(thrown).message));
   try {
-    await clock.sleep(rest, signal);
+    await clock.sleep(powerOffDelay, signal);
     seen.isOn = !signal.aborted;
     if (seen.isOn) await power.on(stop);
-    await clock.sleep(menuWithin, signal);
-    if (seen.key !== menuKeys.boot) throw notPicked({ name, version: wanted.version, why: seen.why });
+    await clock.sleep(menuTimeout, signal);
+    if (seen.key !== menuKeys.boot) throw entryNotSelected({ name, version: wanted.version, why: seen.why });
     // Keep the console open until the last key has arrived.
     await clock.sleep(seconds(5), stop);
   } finally {

@@ -2,7 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 
-const nobodySwitches = defineFault<{ name: string }>('rack/nobody-switches', {
+const noPowerControl = defineFault<{ name: string }>('rack/nobody-switches', {
   kind: 'operator',
   exitCode: 4,
   title: ({ name }) => `No power control is configured for ${name}`,
@@ -12,7 +12,10 @@ const nobodySwitches = defineFault<{ name: string }>('rack/nobody-switches', {
 });
 
 /** Returns a machine's power control, or throws fault `rack/nobody-switches`. */
-export function ensureSwitched({ name }: Pick<MachineSpec, 'name'>, power: MachinePower | undefined): MachinePower {
-  if (power === undefined) throw nobodySwitches({ name });
+export function requirePowerControl(
+  { name }: Pick<MachineSpec, 'name'>,
+  power: MachinePower | undefined,
+): MachinePower {
+  if (power === undefined) throw noPowerControl({ name });
   return power;
 }

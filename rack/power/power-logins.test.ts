@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
-import { keepPowerLogin, readPowerLogins } from './power-logins.ts';
+import { readPowerLogins, savePowerLogin } from './power-logins.ts';
 
 it('stores a default login and per-machine logins encrypted', async () => {
   const files = new MemoryFiles();
   const place = { stateDirectory: '/state', identityPath: '/age.key' };
   const keep = (user: string, password: string, ...machines: string[]) =>
-    keepPowerLogin(place, { login: { user, password }, machines }, files);
+    savePowerLogin(place, { login: { user, password }, machines }, files);
   expect(await readPowerLogins(place, files)).toEqual({ machines: {} });
   await keep('root', 'calvin');
   const path = await keep('admin', 'xyzzy', 'cp-1');

@@ -1,6 +1,6 @@
 import type { Files } from '../../core/ports.ts';
 import type { PowerLogin } from '../../pxe/index.ts';
-import { readSealed, type SealedPlace, writeSealed } from '../memory/sealed/sealed-file.ts';
+import { type EncryptedFile, readEncrypted, writeEncrypted } from '../memory/sealed/sealed-file.ts';
 
 /** BMC credentials: a default, and overrides by machine name. */
 export interface PowerLogins {
@@ -8,12 +8,12 @@ export interface PowerLogins {
   readonly machines: Readonly<Record<string, PowerLogin>>;
 }
 
-export interface LoginPlace {
+export interface LoginStore {
   readonly stateDirectory: string;
   readonly identityPath: string;
 }
 
-const sealedIn = ({ stateDirectory, identityPath }: LoginPlace): SealedPlace => ({
+const encryptedFileOf = ({ stateDirectory, identityPath }: LoginStore): EncryptedFile => ({
   path: `${stateDirectory}/power.age`,
   identityPath,
 });
@@ -22,15 +22,15 @@ const sealedIn = ({ stateDirectory, identityPath }: LoginPlace): SealedPlace => 
  * Reads a rack's encrypted BMC credentials; empty if none are stored. Faults are as for the encrypted cluster secrets.
  */
 export async function readPowerLogins(
-  place: LoginPlace,
+  place: LoginStore,
   files: Pick<Files, 'mode' | 'readText'>,
 ): Promise<PowerLogins> {
-  return ((await readSealed(sealedIn(place), files)) as PowerLogins | undefined) ?? { machines: {} };
+  return ((await readEncrypted(encryptedFileOf(place), files)) as PowerLogins | undefined) ?? { machines: {} };
 }
 
 /** Adds encrypted credentials for these machines, or as the default if `machines` is empty. Returns the file's path. */
-export async function keepPowerLogin(
-  place: LoginPlace,
+export async function savePowerLogin(
+  place: LoginStore,
   { login, machines }: { readonly login: PowerLogin; readonly machines: readonly string[] },
   files: Files,
 ): Promise<string> {
@@ -41,7 +41,7 @@ export async function keepPowerLogin(
     ...(machines.length === 0 ? { all: login } : {}),
     machines: { ...before.machines, ...own },
   };
-  const sealed = sealedIn(place);
-  await writeSealed(sealed, logins, files);
+  const sealed = encryptedFileOf(place);
+  await writeEncrypted(sealed, logins, files);
   return sealed.path;
 }

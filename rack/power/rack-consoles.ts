@@ -5,11 +5,11 @@ import type { FollowConsole, MachinePower } from '../../pxe/index.ts';
 import { ConsoleCertificates } from '../../talos/index.ts';
 
 /** Serial output lags behind the network, so a certificate that the API already presents may not be printed yet. */
-const lag = seconds(10);
-const lookEvery = millis(500);
+const consoleLag = seconds(10);
+const pollInterval = millis(500);
 /** Kept low, because some BMCs lock an account after repeated failures. */
 const tries = 3;
-const betweenTries = seconds(10);
+const retryDelay = seconds(10);
 
 /** The serial consoles of machines in maintenance mode, read through their BMCs. */
 export interface RackConsoles {
@@ -37,7 +37,7 @@ export function rackConsoles(clock: Pick<Clock, 'sleep' | 'monotonic'>): RackCon
         left = tries;
       };
       await followConsole(onText, ended.signal).catch(() => undefined);
-      await clock.sleep(betweenTries, ended.signal);
+      await clock.sleep(retryDelay, ended.signal);
     }
   };
   return {
@@ -50,9 +50,9 @@ export function rackConsoles(clock: Pick<Clock, 'sleep' | 'monotonic'>): RackCon
     async certificateOf(name, shown, signal) {
       const console = consoles.get(name);
       if (console === undefined || console.all.length === 0) return undefined;
-      const deadline = clock.monotonic() + lag;
+      const deadline = clock.monotonic() + consoleLag;
       while (!console.all.includes(shown) && clock.monotonic() < deadline && !signal.aborted)
-        await clock.sleep(lookEvery, signal);
+        await clock.sleep(pollInterval, signal);
       return console.all.includes(shown) ? shown : console.all.at(-1);
     },
     async close() {

@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { healthySpec } from '../../installer/checks/testing/healthy-rack.ts';
 import type { PowerLogin } from '../../pxe/index.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
-import { keepPowerLogin } from './power-logins.ts';
+import { savePowerLogin } from './power-logins.ts';
 import { rackPower } from './rack-power.ts';
 
 const { signal } = new AbortController();
@@ -44,7 +44,7 @@ describe('rackPower', () => {
 
   it('prefers the process’s login, then the machine’s, then the default', async () => {
     const keep = (password: string, ...machines: string[]) =>
-      keepPowerLogin(place, { login: { user: 'root', password }, machines }, files);
+      savePowerLogin(place, { login: { user: 'root', password }, machines }, files);
     await keep('all');
     await keep('own', 'other');
     const logins: [string, PowerLogin?][] = [['some'], ['other'], ['other', { user: 'me', password: 'now' }]];

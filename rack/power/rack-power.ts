@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { defineFault } from '../../core/fault.ts';
-import type { AskPinned, Files, Network, RunProgram } from '../../core/ports.ts';
+import type { FetchPinned, Files, Network, RunProgram } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import {
   ipmiConsole,
@@ -11,16 +11,16 @@ import {
   redfishPower,
   wakeOnLan,
 } from '../../pxe/index.ts';
-import { type LoginPlace, type PowerLogins, readPowerLogins } from './power-logins.ts';
+import { type LoginStore, type PowerLogins, readPowerLogins } from './power-logins.ts';
 
 export interface PowerPorts {
   readonly files: Pick<Files, 'mode' | 'readText' | 'ensureOwn'>;
   readonly network: Pick<Network, 'interfaces' | 'openUdp'>;
-  readonly askPinned: AskPinned;
+  readonly askPinned: FetchPinned;
   readonly runProgram: RunProgram;
 }
 
-export interface PowerPlace extends LoginPlace {
+export interface PowerOptions extends LoginStore {
   readonly spec: Pick<RackSpec, 'network'>;
   /** The rack file's directory. */
   readonly directory: string;
@@ -41,7 +41,7 @@ const noAddress = defineFault<{ name: string; interface: string }>('rack/nowhere
  * are missing, and the operator must then act manually. `uuid` is the observed UUID, for entries without one. Faults
  * are as for the encrypted cluster secrets.
  */
-export function rackPower(place: PowerPlace, ports: PowerPorts) {
+export function rackPower(place: PowerOptions, ports: PowerPorts) {
   let logins: Promise<PowerLogins> | undefined;
   return async (entry: MachineSpec, uuid = entry.uuid): Promise<MachinePower | undefined> => {
     const { name, bmc, power, mac } = entry;
@@ -65,9 +65,9 @@ export function rackPower(place: PowerPlace, ports: PowerPorts) {
     const { address, certificate, through } = bmc;
     const ipmi = { address, port: (through === 'ipmi' ? bmc.port : undefined) ?? 623, login, by: `IPMI at ${address}` };
     const redfish = { address, port: bmc.port ?? 443, certificate, login, uuid, by: `Redfish at ${address}` };
-    const switched = through === 'ipmi' ? ipmiPower(ipmi, ports.runProgram) : redfishPower(redfish, ports.askPinned);
+    const driver = through === 'ipmi' ? ipmiPower(ipmi, ports.runProgram) : redfishPower(redfish, ports.askPinned);
     // Redfish has no serial console transport, but most Redfish BMCs also support IPMI.
-    return { ...switched, followConsole: ipmiConsole(ipmi, ports.runProgram) };
+    return { ...driver, followConsole: ipmiConsole(ipmi, ports.runProgram) };
   };
 }
 

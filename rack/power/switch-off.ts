@@ -5,13 +5,13 @@ import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 
 /** Delay between the two confirming reads. A BMC may report the requested state before it is reached. */
-const readAgainAfter: Millis = seconds(5);
+const confirmDelay: Millis = seconds(5);
 /** How long to wait after an accepted power-off before repeating it. */
-const hardPatience: Millis = seconds(30);
+const forceOffTimeout: Millis = seconds(30);
 /** A graceful shutdown has to stop the pods first. */
-const gentlePatience: Millis = minutes(5);
+const shutdownTimeout: Millis = minutes(5);
 
-export interface SwitchOff<Found = unknown> {
+export interface PowerOffOptions<Found = unknown> {
   readonly name: string;
   readonly power: MachinePower;
   readonly how: 'gently' | 'hard';
@@ -23,11 +23,19 @@ export interface SwitchOff<Found = unknown> {
 }
 
 /** A step that powers a machine off, confirmed by two reads. A graceful shutdown is forced after five minutes. */
-export function switchOff<Found>({ name, power, how, after, clock, gates = [], look }: SwitchOff<Found>): Step {
+export function powerOffStep<Found>({
+  name,
+  power,
+  how,
+  after,
+  clock,
+  gates = [],
+  look,
+}: PowerOffOptions<Found>): Step {
   let offSince: Millis | undefined;
   /** The last state read before the power-off request; a machine that is shutting down no longer responds. */
   let seen: Found | undefined;
-  let told: { readonly at: Millis; readonly how: 'gently' | 'hard' } | undefined;
+  let requested: { readonly at: Millis; readonly how: 'gently' | 'hard' } | undefined;
   return defineStep<Found | undefined>({
     id: `switch-off/${name}`,
     title: `Power off ${name} via ${power.by}`,
@@ -40,19 +48,19 @@ export function switchOff<Found>({ name, power, how, after, clock, gates = [], l
       const now = clock.monotonic();
       if (state === 'off') {
         offSince ??= now;
-        return now - offSince >= readAgainAfter ? done : blocked('is off; waiting to confirm the power state');
+        return now - offSince >= confirmDelay ? done : blocked('is off; waiting to confirm the power state');
       }
       offSince = undefined;
-      const patience = told?.how === 'gently' ? gentlePatience : hardPatience;
-      if (told !== undefined && now - told.at < patience)
-        return blocked(told.how === 'gently' ? 'is shutting down' : 'is powering off');
-      if (told === undefined) seen = await look?.(signal);
+      const retryAfter = requested?.how === 'gently' ? shutdownTimeout : forceOffTimeout;
+      if (requested !== undefined && now - requested.at < retryAfter)
+        return blocked(requested.how === 'gently' ? 'is shutting down' : 'is powering off');
+      if (requested === undefined) seen = await look?.(signal);
       return todo(state === 'on' ? 'is on' : 'is changing its power state', { found: seen });
     },
     async apply(_found, signal) {
-      const now = told === undefined ? how : 'hard';
+      const now = requested === undefined ? how : 'hard';
       await power.off(now, signal);
-      told = { at: clock.monotonic(), how: now };
+      requested = { at: clock.monotonic(), how: now };
     },
   });
 }

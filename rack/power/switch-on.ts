@@ -6,11 +6,11 @@ import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 
 /** Time for the power supply to discharge, so that the board starts cold. */
-const rest: Millis = seconds(10);
+const minOffTime: Millis = seconds(10);
 /** How long to wait after an accepted power-on before repeating it. */
-const patience: Millis = seconds(60);
+const retryAfter: Millis = seconds(60);
 
-export interface SwitchOn {
+export interface PowerOnOptions {
   readonly entry: Pick<MachineSpec, 'name' | 'failureDomain'>;
   readonly power: MachinePower;
   readonly after: readonly string[];
@@ -25,38 +25,39 @@ export interface SwitchOn {
  * A step that powers a machine on. Machines on the same PDU start one at a time, to limit inrush current. With
  * Wake-on-LAN the step only sends the packet, as there is no confirmation.
  */
-export function switchOn({ entry, power, after, clock, rests, fromNetwork }: SwitchOn): Step {
+export function powerOnStep({ entry, power, after, clock, rests, fromNetwork }: PowerOnOptions): Step {
   const { name, failureDomain } = entry;
   let offSince: Millis | undefined;
-  let toldAt: Millis | undefined;
+  let requestedAt: Millis | undefined;
   const how = fromNetwork ? ` and boot it from the network` : '';
   return {
     id: `switch-on/${name}`,
-    title: power.isBlind ? `Send a Wake-on-LAN packet to ${name}` : `Power on ${name} via ${power.by}${how}`,
+    title: power.isWakeOnly ? `Send a Wake-on-LAN packet to ${name}` : `Power on ${name} via ${power.by}${how}`,
     machine: name,
     after,
     timeout: minutes(10),
     turn: { of: `switch-on/${failureDomain?.pdu ?? ''}`, limit: 1 },
     async check(_past, signal) {
-      if (power.isBlind) return toldAt === undefined ? todo('power state is unknown') : done;
+      if (power.isWakeOnly) return requestedAt === undefined ? todo('power state is unknown') : done;
       const state = await power.status(signal);
       if (state === 'on') return done;
       const now = clock.monotonic();
       offSince ??= now;
-      if (rests && now - offSince < rest) return blocked(`staying off for ${rest / 1000}s`);
-      if (state === 'changing' || (toldAt !== undefined && now - toldAt < patience)) return blocked('is powering on');
+      if (rests && now - offSince < minOffTime) return blocked(`staying off for ${minOffTime / 1000}s`);
+      if (state === 'changing' || (requestedAt !== undefined && now - requestedAt < retryAfter))
+        return blocked('is powering on');
       return todo('is off');
     },
     async apply(_found, signal) {
       // If the override fails, the machine's boot order applies, which usually means the network when the disk is
       // empty.
-      if (fromNetwork && !power.isBlind)
+      if (fromNetwork && !power.isWakeOnly)
         await power.bootFromNetworkOnce(signal).catch((thrown: unknown) => {
           const fault = faultFrom(thrown);
           if (fault.kind === 'bug') throw fault;
         });
       await power.on(signal);
-      toldAt = clock.monotonic();
+      requestedAt = clock.monotonic();
     },
   };
 }

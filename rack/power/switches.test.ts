@@ -4,8 +4,8 @@ import type { MachinePower, PowerState } from '../../pxe/index.ts';
 import { powerRefused } from '../../pxe/power/power-faults.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { switchOff } from './switch-off.ts';
-import { switchOn } from './switch-on.ts';
+import { powerOffStep } from './switch-off.ts';
+import { powerOnStep } from './switch-on.ts';
 
 const past = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
@@ -25,11 +25,11 @@ function switchOf(...states: PowerState[]) {
   return { power, told };
 }
 
-describe('switchOff', () => {
+describe('powerOffStep', () => {
   it('is done after two off readings five seconds apart, and restarts the count after an on reading', async () => {
     const clock = new VirtualClock();
     const { power } = switchOf('off', 'on', 'off', 'off', 'off');
-    const step = switchOff({ name: 'cp-1', power, how: 'hard', after: [], clock });
+    const step = powerOffStep({ name: 'cp-1', power, how: 'hard', after: [], clock });
     const kinds: string[] = [];
     for (let at = 0; at < 5; at += 1) {
       kinds.push((await step.check(past, signal)).kind);
@@ -41,7 +41,7 @@ describe('switchOff', () => {
   it('requests a shutdown once and forces power off after five minutes', async () => {
     const clock = new VirtualClock();
     const { power, told } = switchOf('on');
-    const step = switchOff({ name: 'cp-1', power, how: 'gently', after: [], clock });
+    const step = powerOffStep({ name: 'cp-1', power, how: 'gently', after: [], clock });
     await applyStep(step);
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'is shutting down' });
     await clock.sleep(seconds(301));
@@ -51,12 +51,12 @@ describe('switchOff', () => {
   });
 });
 
-describe('switchOn', () => {
+describe('powerOnStep', () => {
   const entry = { name: 'cp-1' };
 
   it('waits before powering on a machine that was just powered off', async () => {
     const clock = new VirtualClock();
-    const step = switchOn({ entry, power: switchOf('off').power, after: [], clock, rests: true });
+    const step = powerOnStep({ entry, power: switchOf('off').power, after: [], clock, rests: true });
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'staying off for 10s' });
     await clock.sleep(seconds(11));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
@@ -66,13 +66,13 @@ describe('switchOn', () => {
     const { power, told } = switchOf('off');
     const bootFromNetworkOnce = () => Promise.reject(powerRefused({ by: 'it', what: 'do it', why: 'no' }));
     const stubborn = { ...power, bootFromNetworkOnce };
-    await applyStep(switchOn({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork: true }));
+    await applyStep(powerOnStep({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork: true }));
     expect(told).toEqual(['on']);
   });
 
   it('claims only that a packet was sent for Wake-on-LAN', async () => {
     const { power, told } = switchOf('off');
-    const step = switchOn({ entry, power: { ...power, isBlind: true }, after: [], clock: new VirtualClock() });
+    const step = powerOnStep({ entry, power: { ...power, isWakeOnly: true }, after: [], clock: new VirtualClock() });
     expect(step.title).toBe('Send a Wake-on-LAN packet to cp-1');
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
     await applyStep(step);

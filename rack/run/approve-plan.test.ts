@@ -8,7 +8,7 @@ import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import type { DiskId } from '../machines/choosing/resolve-disk.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
-import { type Approval, approvalSpan, approvePlan, askApproval } from './approve-plan.ts';
+import { type Approval, approvalTtl, approvePlan, requestApproval } from './approve-plan.ts';
 
 const planned: PlannedMachine = {
   name: 'cp-1',
@@ -72,18 +72,18 @@ describe('approvePlan', () => {
 
   it('names the irreversible action when no disk is wiped', async () => {
     const { approval } = await desk({ yes: true });
-    await expect(askApproval(view, ['cp-1'], approval, 'gives up')).rejects.toThrow(
+    await expect(requestApproval(view, ['cp-1'], approval, 'gives up')).rejects.toThrow(
       'The plan was not approved: it gives up cp-1',
     );
   });
 
   it('does not accept the rack name as confirmation for giving up a machine', async () => {
     const { approval } = await desk({ yes: true, confirm: ['lab'] });
-    await expect(askApproval(view, ['cp-1'], approval, 'gives up')).rejects.toMatchObject({
+    await expect(requestApproval(view, ['cp-1'], approval, 'gives up')).rejects.toMatchObject({
       code: 'installer/not-approved',
       remedy: expect.stringContaining('--confirm cp-1') as string,
     });
-    expect(await askApproval(view, ['cp-1'], { ...approval, confirm: ['cp-1'] }, 'gives up')).toBe('flags');
+    expect(await requestApproval(view, ['cp-1'], { ...approval, confirm: ['cp-1'] }, 'gives up')).toBe('flags');
   });
 
   it.each<[string, Partial<Approval>, typeof blank, (readonly string[])[]]>([
@@ -163,7 +163,7 @@ describe('approvePlan', () => {
   it('keeps an approval for a day, then prompts again with a warning', async () => {
     const { approve, asked, told, clock } = await desk({}, 'yes');
     await approve(blank);
-    await clock.sleep(approvalSpan);
+    await clock.sleep(approvalTtl);
     await approve(blank);
     expect([asked, told]).toEqual([[[]], []]);
     await clock.sleep(minutes(1));

@@ -21,9 +21,9 @@ export interface Approval {
 }
 
 /** How long a disk approval stays valid before its install starts: the day on which the plan was reviewed. */
-export const approvalSpan: Millis = minutes(24 * 60);
+export const approvalTtl: Millis = minutes(24 * 60);
 /** Tolerated clock skew between the hosts of two operators. */
-const clockSlack: Millis = minutes(5);
+const maxClockSkew: Millis = minutes(5);
 
 const notApproved = defineFault<{ losing: readonly string[]; instead: string; does: string }>(
   'installer/not-approved',
@@ -45,7 +45,7 @@ const notApproved = defineFault<{ losing: readonly string[]; instead: string; do
  * describes an irreversible action other than wiping disks; with it, the rack name does not confirm all machines.
  * Returns the source of the approval. Fault: `installer/not-approved`.
  */
-export async function askApproval(
+export async function requestApproval(
   plan: PlanView,
   losing: readonly string[],
   approval: Approval,
@@ -62,7 +62,7 @@ export async function askApproval(
   return 'prompt';
 }
 
-export interface ApprovalDesk {
+export interface ApprovalDeps {
   readonly memory: RackMemory;
   readonly approval: Approval;
   readonly settings: Memory;
@@ -79,7 +79,7 @@ export interface ApprovalDesk {
 export async function approvePlan(
   plan: PlanView,
   disks: DisksToWrite,
-  { memory, approval, settings, clock, emit }: ApprovalDesk,
+  { memory, approval, settings, clock, emit }: ApprovalDeps,
 ): Promise<ReadonlyMap<string, DiskId>> {
   const approved = memory.approvedDisks();
   const last = memory.lastPlan();
@@ -93,23 +93,23 @@ export async function approvePlan(
     const given = parseTimestamp(approved.get(name)?.at ?? '');
     if (given === undefined || memory.installOf(name).isUncertain) return false;
     const age = clock.now().getTime() - given;
-    return age > approvalSpan || age + clockSlack < 0;
+    return age > approvalTtl || age + maxClockSkew < 0;
   };
   const old = [...disks].filter((one) => isCovered(one) && isOld(one[0])).map(([name]) => name);
-  if (old.length > 0) emit({ type: 'plan.doubted', reason: whyAgain(old) });
+  if (old.length > 0) emit({ type: 'plan.doubted', reason: approvalExpiredWarning(old) });
   const certificates = newCertificates(plan, memory);
   const { changed, claimed } = certificates;
-  if (changed.length > 0) emit({ type: 'plan.doubted', reason: whyOthers(changed) });
-  const isNobodyNew = Object.keys(certificates.fingerprints).length === 0;
-  const isSettled = [...disks].every(isCovered) && old.length === 0 && isNobodyNew;
+  if (changed.length > 0) emit({ type: 'plan.doubted', reason: certificateChangedWarning(changed) });
+  const hasNoNewCertificates = Object.keys(certificates.fingerprints).length === 0;
+  const isAlreadyApproved = [...disks].every(isCovered) && old.length === 0 && hasNoNewCertificates;
   const losing = [...disks].filter(([, { disk }]) => disk.signatures.length > 0).map(([name]) => name);
-  const by = isSettled ? 'an earlier run' : await askApproval(plan, losing, approval);
+  const by = isAlreadyApproved ? 'an earlier run' : await requestApproval(plan, losing, approval);
   if (by === 'flags' && claimed.length > 0) throw notCompared({ names: claimed });
   // Earlier disk approvals are left as they are, but a changed plan digest or changed settings are still recorded.
-  const fresh = isSettled ? [] : [...disks];
+  const fresh = isAlreadyApproved ? [] : [...disks];
   const isNew = last?.plan !== plan.digest || textOf(last.settings) !== textOf(settings);
-  if (!isSettled || isNew) {
-    await memory.keepApproval({
+  if (!isAlreadyApproved || isNew) {
+    await memory.recordApproval({
       plan: plan.digest,
       by,
       disks: Object.fromEntries(fresh.map(([name, { id }]) => [name, id])),
@@ -125,10 +125,10 @@ export async function approvePlan(
   return new Map([...begun, ...[...disks].map(([name, { id }]) => [name, id] as const)]);
 }
 
-const whyAgain = (names: readonly string[]) =>
+const approvalExpiredWarning = (names: readonly string[]) =>
   `The disks of ${names.join(', ')} were approved more than a day ago or with a wrong clock, so they must be approved again.`;
 
-const whyOthers = (names: readonly string[]) =>
+const certificateChangedWarning = (names: readonly string[]) =>
   `${names.join(', ')} presented a different certificate when the plan was approved. Talos issues a new one on each boot, address change and clock change, but this could also be a different machine.`;
 
 export const foundOn = ({ signatures }: Disk) => (signatures.length === 0 ? 'nothing' : signatures.join(', '));

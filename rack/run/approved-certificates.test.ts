@@ -4,7 +4,7 @@ import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import { emptyRack, observe } from '../../core/machines/rack.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
-import type { StepPast } from '../../core/plan/step.ts';
+import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
@@ -28,7 +28,7 @@ interface Case {
   readonly entry?: Partial<MachineSpec>;
   readonly trustedBecause?: string;
   readonly talos?: Partial<TalosObservation>;
-  readonly past?: Partial<StepPast>;
+  readonly past?: Partial<StepHistory>;
   readonly records?: readonly JournalRecord[];
 }
 

@@ -7,7 +7,7 @@ import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
 import type { ApprovedCertificate } from '../memory/approved-plans.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 
-interface RackNow {
+interface VerificationInputs {
   readonly spec: RackSpec;
   readonly rack: Rack;
   readonly memory: Pick<RackMemory, 'approvedCertificates' | 'installOf'>;
@@ -19,7 +19,7 @@ interface RackNow {
  * The certificate fingerprint of each machine that may be sent a config. This includes a machine whose install started
  * in its current boot, because that may have had no effect.
  */
-export const certificatesToTrust = ({ spec, rack, memory }: RackNow): ReadonlyMap<string, string> =>
+export const certificatesToTrust = ({ spec, rack, memory }: VerificationInputs): ReadonlyMap<string, string> =>
   new Map(
     spec.machines.flatMap((entry) => {
       const { fingerprint, bootMark } = talosOf(entry, spec, rack) ?? {};
@@ -37,7 +37,7 @@ function talosOf(entry: MachineSpec, spec: RackSpec, rack: Rack): TalosObservati
 /**
  * Adds to the plan how each machine was verified. Fingerprints are shown only for machines that may be sent a config.
  */
-export function viewProofs(plan: PlanView, now: RackNow): PlanView {
+export function viewProofs(plan: PlanView, now: VerificationInputs): PlanView {
   const { spec, rack, memory, consoles } = now;
   const approved = memory.approvedCertificates();
   const shown = certificatesToTrust(now);

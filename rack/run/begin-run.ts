@@ -29,7 +29,7 @@ const otherRack = defineFault<{ rack: string; other: string }>('installer/other-
  * journal unchanged: `installer/other-rack`, `installer/settings-changed`, `installer/cannot-retry`,
  * `core/gate-not-overridden`.
  */
-export async function beginRun(
+export async function startRun(
   rack: OpenRack,
   plan: Plan,
   isFixed: (path: string) => boolean = () => false,

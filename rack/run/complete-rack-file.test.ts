@@ -92,7 +92,7 @@ describe('completeRackFile', () => {
       lan: { dhcpServer: '127.97.0.2', prefixLength: 16 },
       speed,
       seed: 1,
-      fluxBringsPodNetwork: true,
+      fluxInstallsCni: true,
     });
     rack.powerOn();
   };

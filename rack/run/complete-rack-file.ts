@@ -3,11 +3,11 @@ import { Journal } from '../../core/journal/journal.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
-import { choosingClasses } from '../file/classes/choosing-classes.ts';
+import { selectorClasses } from '../file/classes/choosing-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
-import { chooseMachines } from '../machines/choosing/choose-machines.ts';
+import { selectClassMachines } from '../machines/choosing/choose-machines.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
-import { recallMachines } from '../memory/recall-machines.ts';
+import { restoreClassMachines } from '../memory/recall-machines.ts';
 import { openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 
 const classUnfilled = defineFault<{ name: string; why: string }>('installer/class-unfilled', {
@@ -24,7 +24,7 @@ const pollEvery: Millis = seconds(2);
  * Machines that are powered on together appear within this time of each other: the firmware of a large server takes 5
  * to 10 minutes.
  */
-const usualSettleMinutes = 10;
+const defaultSettleMinutes = 10;
 
 /**
  * Adds the machines that classes select to the rack file: first those of an approved plan, then newly discovered ones,
@@ -39,19 +39,19 @@ export async function completeRackFile(
 ): Promise<RackFile | 'interrupted'> {
   const { rackFile, stateDirectory, emit, pause } = options;
   const { clock, files } = ports;
-  if (choosingClasses(rackFile.spec).length === 0) return rackFile;
+  if (selectorClasses(rackFile.spec).length === 0) return rackFile;
   const path = `${stateDirectory}/journal.jsonl`;
   const journal = await Journal.open(path, { files, clock, readOnly: true, writer: options.writer });
-  const recalled = recallMachines(rackFile.spec, rackMemory(journal), { withRemoved: timeout === undefined });
-  const isFull = choosingClasses(recalled).every(({ open }) => open <= 0);
+  const recalled = restoreClassMachines(rackFile.spec, rackMemory(journal), { withRemoved: timeout === undefined });
+  const isFull = selectorClasses(recalled).every(({ open }) => open <= 0);
   if (isFull || timeout === undefined) return { ...rackFile, spec: recalled };
 
   const open = await openRack({ ...options, rackFile: { ...rackFile, spec: recalled } }, ports);
   const leave = await open.serve();
-  const said = new Map<string, string>();
+  const lastEmitted = new Map<string, string>();
   const deadline = clock.monotonic() + timeout;
-  const settles = choosingClasses(recalled).map(({ of, open: wants }) =>
-    wants > 0 ? (of.settleMinutes ?? usualSettleMinutes) : 0,
+  const settles = selectorClasses(recalled).map(({ of, open: wants }) =>
+    wants > 0 ? (of.settleMinutes ?? defaultSettleMinutes) : 0,
   );
   const settleSpan = minutes(Math.max(...settles));
   let last: { readonly machines: string; readonly since: number } | undefined;
@@ -59,7 +59,7 @@ export async function completeRackFile(
     for (;;) {
       if (pause.aborted) return 'interrupted';
       const rack = open.watch.rack();
-      const { spec, waiting } = chooseMachines(recalled, rack, clock.now().getTime());
+      const { spec, waiting } = selectClassMachines(recalled, rack, clock.now().getTime());
       const [first] = waiting;
       const now = clock.monotonic();
       // Any new machine restarts the settle time, even if it matches no class or is not inspected yet: the rack is
@@ -78,8 +78,8 @@ export async function completeRackFile(
           : [],
       );
       for (const [name, reason] of [...waiting, ...settling]) {
-        if (said.get(name) === reason) continue;
-        said.set(name, reason);
+        if (lastEmitted.get(name) === reason) continue;
+        lastEmitted.set(name, reason);
         emit({ type: 'step.waiting', step: `choose/${name}`, title: `Select machines for class ${name}`, reason });
       }
       const left = deadline - clock.monotonic();
@@ -96,7 +96,7 @@ export async function completeRackFile(
 /** The number of machines that each class would get now. */
 function chosenIn(spec: RackSpec, before: RackSpec): readonly (readonly [string, number])[] {
   const fresh = spec.machines.slice(before.machines.length);
-  return choosingClasses(before).flatMap(({ name, open }) =>
+  return selectorClasses(before).flatMap(({ name, open }) =>
     open > 0 ? [[name, fresh.filter((one) => one.class === name).length] as const] : [],
   );
 }

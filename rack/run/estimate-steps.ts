@@ -1,11 +1,11 @@
-import { longestWay } from '../../core/plan/longest-way.ts';
+import { criticalPathLength } from '../../core/plan/longest-way.ts';
 import type { Plan } from '../../core/plan/step.ts';
 
 /**
  * Typical step durations in minutes, by step id or its first segment; docs/plans.md gives the sources. Steps that are
  * already done take no time.
  */
-const usualMinutes: Readonly<Record<string, number>> = {
+const typicalMinutes: Readonly<Record<string, number>> = {
   // The firmware of a large server takes 5 to 10 minutes to reboot. The image pull and disk write take two or three.
   install: 12,
   'bootstrap-etcd': 1,
@@ -28,16 +28,16 @@ const usualMinutes: Readonly<Record<string, number>> = {
   'cozystack/releases': 25,
 };
 
-export function estimatedMinutes(step: string, learned: LearnedMinutes = new Map()): number {
+export function estimatedMinutes(step: string, learned: MeasuredMinutes = new Map()): number {
   const kind = step.split('/')[0] ?? '';
-  return learned.get(kind) ?? usualMinutes[step] ?? usualMinutes[kind] ?? 0;
+  return learned.get(kind) ?? typicalMinutes[step] ?? typicalMinutes[kind] ?? 0;
 }
 
 /**
  * Measured durations by kind of step on this rack, which override the typical ones; see rack/memory/learned-minutes.ts.
  */
-export type LearnedMinutes = ReadonlyMap<string, number>;
+export type MeasuredMinutes = ReadonlyMap<string, number>;
 
 /** Estimates the duration of a plan in minutes, as its critical path. */
-export const estimatePlan = (plan: Plan, learned?: LearnedMinutes): number =>
-  longestWay(plan, ({ id }) => estimatedMinutes(id, learned));
+export const estimatePlan = (plan: Plan, learned?: MeasuredMinutes): number =>
+  criticalPathLength(plan, ({ id }) => estimatedMinutes(id, learned));

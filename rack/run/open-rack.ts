@@ -5,14 +5,14 @@ import type { PlanView } from '../../core/plan/plan-view.ts';
 import { type PlanResult, runPlan } from '../../core/plan/run-plan.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type {
-  AskHttp,
-  AskPinned,
   Clock,
+  FetchHttp,
+  FetchPinned,
   Files,
   HostClock,
-  KnockUdp,
   Network,
   OpenHttp,
+  ProbeUdp,
   Random,
   RunProgram,
 } from '../../core/ports.ts';
@@ -21,19 +21,19 @@ import { type Millis, seconds } from '../../core/values/millis.ts';
 import { AssetCache, type CachePorts, type MachinePower, type PowerLogin } from '../../pxe/index.ts';
 import { type AccessFiles, accessFilesOf } from '../access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../access/cluster-access.ts';
-import { type ClusterClaim, clusterClaim } from '../access/cluster-lock.ts';
-import { Glance } from '../access/read-cache.ts';
+import { type ClusterLock, clusterLock } from '../access/cluster-lock.ts';
+import { ReadCache } from '../access/read-cache.ts';
 import { serveRack } from '../boots/serve-rack.ts';
-import { followOrders, type Orders } from '../control/follow-orders.ts';
+import { type ControlWatch, watchControlRequests } from '../control/follow-orders.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
-import { inventoryIn } from '../machines/observing/inventory-path.ts';
+import { inventoryPath } from '../machines/observing/inventory-path.ts';
 import { openInventory } from '../machines/observing/open-inventory.ts';
-import { knockAtTalos, readTalos } from '../machines/observing/read-talos.ts';
+import { probeTalosApi, readTalos } from '../machines/observing/read-talos.ts';
 import { addressesNearby, subnetScan } from '../machines/observing/scan-subnets.ts';
 import { type RackWatch, watchRack } from '../machines/observing/watch-rack.ts';
 import { type RackMemory, rackMemory } from '../memory/rack-memory.ts';
-import type { BucketLogin } from '../memory/sealed/bucket-login.ts';
+import type { BucketCredentials } from '../memory/sealed/bucket-login.ts';
 import { type ClusterSecrets, clusterSecrets } from '../memory/sealed/cluster-secrets.ts';
 import { secretsLost } from '../memory/sealed/secrets-faults.ts';
 import { type RackConsoles, rackConsoles } from '../power/rack-consoles.ts';
@@ -44,11 +44,11 @@ export interface RackPorts extends CachePorts {
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
-  readonly askHttp: AskHttp;
-  readonly knockUdp: KnockUdp;
+  readonly askHttp: FetchHttp;
+  readonly knockUdp: ProbeUdp;
   readonly openHttp: OpenHttp;
   readonly runProgram: RunProgram;
-  readonly askPinned: AskPinned;
+  readonly askPinned: FetchPinned;
   /** The local host. */
   readonly host: HostClock;
 }
@@ -65,10 +65,10 @@ export interface RackOptions {
   readonly identityPath: string;
   /** Download cache, shared by all racks. */
   readonly cacheDirectory: string;
-  /** See `PowerPlace`. */
+  /** See `PowerOptions`. */
   readonly powerLogin?: PowerLogin;
   /** S3 credentials for the backup bucket that were passed to this process. */
-  readonly bucketLogin?: BucketLogin;
+  readonly bucketLogin?: BucketCredentials;
   /** Addresses and ranges to search for machines, in addition to those that network-boot. */
   readonly looking?: { readonly addresses: readonly string[]; readonly scan?: readonly string[] };
   /** How long machines that are not in the rack file are also offered Talos. */
@@ -119,11 +119,11 @@ export interface OpenRack {
   /** Clients for the cluster, once it exists. */
   readonly cluster: ClusterAccess;
   /** The read cache, for bulk reads that no effect depends on. */
-  readonly glance: Glance;
+  readonly glance: ReadCache;
   /** The cluster lock, for operations that take machines down. */
-  readonly claim: ClusterClaim;
+  readonly claim: ClusterLock;
   /** Control requests from other terminals. */
-  readonly orders: Orders;
+  readonly orders: ControlWatch;
   /** The power control of a machine; `undefined` if it must be switched manually. */
   readonly power: (entry: MachineSpec) => Promise<MachinePower | undefined>;
   readonly consoles: RackConsoles;
@@ -164,8 +164,8 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   // retried.
   await secrets.keys();
 
-  const inventory = await openInventory(inventoryIn(stateDirectory), files);
-  const scanOf = (addresses: readonly string[]) => subnetScan(addresses, { clock, knock: knockAtTalos });
+  const inventory = await openInventory(inventoryPath(stateDirectory), files);
+  const scanOf = (addresses: readonly string[]) => subnetScan(addresses, { clock, knock: probeTalosApi });
   const nearby = addressesNearby(spec.network.subnet);
   const watch = watchRack({
     spec,
@@ -181,12 +181,12 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   });
   for (const fact of inventory.facts) watch.observe(fact);
   const accessFiles = accessFilesOf(spec, directory);
-  const glance = new Glance(clock);
+  const glance = new ReadCache(clock);
   const cluster = glance.cluster(clusterAccess({ spec, secrets, accessFiles, files: glance.files(files) }));
-  const orders = await followOrders({ stateDirectory, files, clock, journal, emit, leave });
+  const orders = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
   const { name = 'unknown host', processes } = ports.host;
-  const claim = clusterClaim({
+  const claim = clusterLock({
     kube: cluster.kube,
     clock,
     own: `${name} (run ${run})`,

@@ -8,7 +8,7 @@ import { done, type Plan, type Step, todo } from '../../core/plan/step.ts';
 import { millis, minutes } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { Glance } from '../access/read-cache.ts';
+import { ReadCache } from '../access/read-cache.ts';
 import type { OpenRack } from './open-rack.ts';
 import { operate, type Proposal } from './operate.ts';
 
@@ -26,7 +26,7 @@ async function desk(more: Partial<Proposal<string>> = {}, readOnly = false) {
   const signals = { pause: pause.signal, stop: stop.signal };
   const rack = {
     journal,
-    glance: new Glance(clock),
+    glance: new ReadCache(clock),
     orders: { standing: () => ({ locked: new Map() }), now: async () => ({ locked: new Map() }) },
     ports: { clock },
     options: { emit, readOnly, rackFile: { spec: { name: 'lab' } }, ...signals },

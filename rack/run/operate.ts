@@ -1,13 +1,13 @@
 import { overrideGates, viewOverrides } from '../../core/plan/override-gates.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
-import { obeyOrders } from '../control/obey-orders.ts';
+import { withPauseAndLockGate } from '../control/obey-orders.ts';
 import { withHooks } from '../hooks/rack-hooks.ts';
 import { silenceAlerts } from '../hooks/silence-alerts.ts';
 import type { OpenRack } from './open-rack.ts';
 import type { RackJob } from './run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from './run-outcome.ts';
-import { tryOut } from './try-out.ts';
+import { runDryRun } from './try-out.ts';
 
 /**
  * What an operation would do to a rack, after inspection and before any change. `Yes` is the type of the operator's
@@ -57,13 +57,13 @@ export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>):
   const { ensureReady, ask, assumed, done, next } = proposal;
   const view = viewOverrides(proposal.view, gateOverrides);
   const plan = async (yes: Yes) =>
-    obeyOrders(overrideGates(withHooks(await proposal.plan(yes), rack), gateOverrides), rack.orders);
+    withPauseAndLockGate(overrideGates(withHooks(await proposal.plan(yes), rack), gateOverrides), rack.orders);
   emit({ type: 'plan.proposed', plan: view });
   await rack.options.judgePlan?.(view);
   if (view.steps.length === 0) return { kind: 'shown', steps: 0 };
   const early = await ensureReady?.();
   if (early !== undefined) return early;
-  if (readOnly) return tryOut(rack, view, await plan(assumed));
+  if (readOnly) return runDryRun(rack, view, await plan(assumed));
   const answer = await ask().then(
     (yes) => ({ yes }),
     (thrown: unknown) => {

@@ -1,11 +1,11 @@
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type Approval, askApproval } from './approve-plan.ts';
+import { type Approval, requestApproval } from './approve-plan.ts';
 import type { OpenRack } from './open-rack.ts';
 import type { Proposal } from './operate.ts';
 import { viewPlan } from './view-plan.ts';
 
-export interface StepsWish {
+export interface ProposeStepsOptions {
   readonly machines: readonly MachineSpec[];
   readonly approval: Approval;
   /** The success message. */
@@ -18,13 +18,13 @@ export interface StepsWish {
 export async function proposeSteps(
   { options, watch }: Pick<OpenRack, 'options' | 'watch'>,
   plan: Plan,
-  { machines, approval, done, losing }: StepsWish,
+  { machines, approval, done, losing }: ProposeStepsOptions,
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const spec = { ...options.rackFile.spec, machines };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
   return {
     view,
-    ask: () => askApproval(view, losing?.names ?? [], approval, losing?.does),
+    ask: () => requestApproval(view, losing?.names ?? [], approval, losing?.does),
     assumed: 'flags',
     plan: () => plan,
     done,

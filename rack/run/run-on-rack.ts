@@ -1,7 +1,7 @@
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import { beginRun } from './begin-run.ts';
+import { startRun } from './begin-run.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import { type OpenRack, openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 import { describeOutcome, describeStop, type RunOutcome } from './run-outcome.ts';
@@ -44,7 +44,7 @@ export async function runOnRack<Options extends RackOptions>(
 
 async function workOn(options: RackOptions, ports: RackPorts, { steps, work, isFixed }: RackJob): Promise<RunOutcome> {
   const rack = await openRack(options, ports);
-  await beginRun(rack, await steps(rack), isFixed);
+  await startRun(rack, await steps(rack), isFixed);
   const leave = await rack.serve();
   try {
     const outcome = await work(rack);

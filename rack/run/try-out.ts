@@ -6,13 +6,19 @@ import type { OpenRack } from './open-rack.ts';
 import type { RunOutcome } from './run-outcome.ts';
 
 /** A dry run: checks every step and its gates once, and changes nothing. It fails if a step would fail. */
-export async function tryOut({ journal, options, glance }: OpenRack, view: PlanView, plan: Plan): Promise<RunOutcome> {
+export async function runDryRun(
+  { journal, options, glance }: OpenRack,
+  view: PlanView,
+  plan: Plan,
+): Promise<RunOutcome> {
   const { open, faults } = await glance.during(() => checkPlan(plan, journal, options.stop));
   // The checks already report blocked machines, and the rest of the plan is still valid.
-  const heldBack = new Set(view.machines.filter(({ blockedBy }) => blockedBy !== undefined).map(({ name }) => name));
-  const grave = faults.filter(({ step: { machine } }) => machine === undefined || !heldBack.has(machine));
-  for (const { step, fault } of grave)
+  const blockedMachines = new Set(
+    view.machines.filter(({ blockedBy }) => blockedBy !== undefined).map(({ name }) => name),
+  );
+  const fatal = faults.filter(({ step: { machine } }) => machine === undefined || !blockedMachines.has(machine));
+  for (const { step, fault } of fatal)
     options.emit({ type: 'step.failed', step: step.id, title: step.title, fault: viewOf(fault) });
-  if (grave.length > 0) return { kind: 'failed', faults: grave.map(({ fault }) => fault) };
+  if (fatal.length > 0) return { kind: 'failed', faults: fatal.map(({ fault }) => fault) };
   return { kind: 'shown', steps: open.length };
 }

@@ -1,11 +1,14 @@
 import { overrideGates } from '../../core/plan/override-gates.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
-import { surveyGates } from '../../core/plan/survey-gates.ts';
+import { previewGates } from '../../core/plan/survey-gates.ts';
 import type { OpenRack } from './open-rack.ts';
 
 /** Adds the current gate results to a plan view, so that the operator does not walk away from a run that will block. */
 export async function viewGates({ glance, journal, options }: OpenRack, plan: Plan, view: PlanView): Promise<PlanView> {
   const { gateOverrides = new Map(), pause } = options;
-  return { ...view, gates: await glance.during(() => surveyGates(overrideGates(plan, gateOverrides), journal, pause)) };
+  return {
+    ...view,
+    gates: await glance.during(() => previewGates(overrideGates(plan, gateOverrides), journal, pause)),
+  };
 }

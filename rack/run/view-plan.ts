@@ -8,7 +8,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type DiskId, resolveDisk } from '../machines/choosing/resolve-disk.ts';
 import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
-import { estimatedMinutes, estimatePlan, type LearnedMinutes } from './estimate-steps.ts';
+import { estimatedMinutes, estimatePlan, type MeasuredMinutes } from './estimate-steps.ts';
 
 /** The disks that a plan writes, by machine. The operator approves them and the journal records them. */
 export type DisksToWrite = ReadonlyMap<string, { readonly disk: Disk; readonly id: DiskId }>;
@@ -27,14 +27,14 @@ export function disksToWrite(spec: RackSpec, rack: Rack, memory: Pick<RackMemory
   return disks;
 }
 
-export interface Viewed {
+export interface PlanViewInputs {
   readonly spec: RackSpec;
   readonly rack: Rack;
   readonly disks: DisksToWrite;
   readonly checks: readonly CheckResult[];
   /** Keyed by machine: the checks that block writes to it. */
   readonly blocked: ReadonlyMap<string, readonly string[]>;
-  readonly learned?: LearnedMinutes;
+  readonly learned?: MeasuredMinutes;
 }
 
 /**
@@ -53,7 +53,10 @@ export const digestPlan = (
 };
 
 /** Builds the plan view shown to the operator. */
-export async function viewPlan({ spec, rack, disks, checks, blocked, learned }: Viewed, plan: Plan): Promise<PlanView> {
+export async function viewPlan(
+  { spec, rack, disks, checks, blocked, learned }: PlanViewInputs,
+  plan: Plan,
+): Promise<PlanView> {
   const machines = spec.machines.map((entry): PlannedMachine => {
     const resolution = resolveMachine(entry, spec, rack);
     const machine = resolution.kind === 'found' ? resolution.machine : undefined;

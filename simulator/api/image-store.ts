@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { status } from '@grpc/grpc-js';
 import { ContainerDriver, type ContainerdInstance, ContainerdNamespace } from '../../talos/gen/common/common_pb.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { isSince } from '../node/talos-release.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import { Refusal } from './talos-call.ts';
 
 /**
@@ -11,7 +11,7 @@ import { Refusal } from './talos-call.ts';
  */
 export function versionOf(image: string): string | undefined {
   const [, name = '', version] = /^(.*):(v1\.\d+\.\d+[^:/@]*)(?:@|$)/.exec(image) ?? [];
-  const isPublished = name !== plainInstaller || !isSince(version ?? '', 14);
+  const isPublished = name !== plainInstaller || !isTalosAtLeast(version ?? '', 14);
   return isPublished ? version : undefined;
 }
 
@@ -24,7 +24,7 @@ const emptySchematic = '376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7
 
 /** The installer image that Talos uses when the machine config names none (pkg/images). */
 export const defaultInstaller = (talosVersion: string): string =>
-  isSince(talosVersion, 14)
+  isTalosAtLeast(talosVersion, 14)
     ? `factory.talos.dev/metal-installer/${emptySchematic}:${talosVersion}`
     : `${plainInstaller}:${talosVersion}`;
 
@@ -48,7 +48,7 @@ export function storeOf(node: TalosNode, instance: ContainerdInstance | undefine
 }
 
 /** Appends a digest to the reference. It is derived from the name, so it is the same on every node. */
-export function digested(image: string): string {
+export function withDigest(image: string): string {
   return image.includes('@sha256:') ? image : `${image}@sha256:${createHash('sha256').update(image).digest('hex')}`;
 }
 

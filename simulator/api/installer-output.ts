@@ -39,7 +39,7 @@ export function upgradeOutput(
 }
 
 /** Prefixes each line with a timestamp in the format of Go's log package. */
-export const stamped = (lines: readonly string[], at: Date): string => {
+export const withTimestamps = (lines: readonly string[], at: Date): string => {
   const time = at.toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
   return lines.map((line) => `${time} ${line}\n`).join('');
 };

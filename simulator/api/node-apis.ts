@@ -11,7 +11,7 @@ export interface NodeApi {
 const racks = new WeakMap<ClusterFabric, Set<NodeApi>>();
 
 /** Registers a configured node's API as reachable until `api.gone` aborts. */
-export function apiUp(api: NodeApi): void {
+export function registerNodeApi(api: NodeApi): void {
   const { fabric } = api.node.host;
   const apis = racks.get(fabric) ?? new Set();
   racks.set(fabric, apis.add(api));
@@ -19,5 +19,5 @@ export function apiUp(api: NodeApi): void {
 }
 
 /** Resolves an address or hostname to the API that a control plane in this rack would proxy to. */
-export const apiAt = (fabric: ClusterFabric, name: string): NodeApi | undefined =>
+export const findNodeApi = (fabric: ClusterFabric, name: string): NodeApi | undefined =>
   [...(racks.get(fabric) ?? [])].find(({ node }) => node.address === name || node.hostname === name);

@@ -10,7 +10,7 @@ import {
 } from '@grpc/grpc-js';
 import { merge } from '../network/message-queue.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { type CallWithPeer, refuseAccess, refuseUntimely, rolesOf } from './talos-access.ts';
+import { authorizeCall, type CallWithPeer, checkCertificateValidity, rolesOf } from './talos-access.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from './talos-call.ts';
 import { routeOf, type Target, unreachable } from './talos-routing.ts';
 
@@ -32,11 +32,11 @@ export function serveNode<Service extends DescService>(
   const known = handlersOf(node) as Record<string, AnyHandler | undefined>;
   const implemented = service.methods.filter(({ localName }) => known[localName] !== undefined);
   return Object.fromEntries(
-    implemented.map((method) => [method.localName, new Wrapped(node, method, handlersOf as never).handler]),
+    implemented.map((method) => [method.localName, new MethodAdapter(node, method, handlersOf as never).handler]),
   ) as UntypedServiceImplementation;
 }
 
-class Wrapped {
+class MethodAdapter {
   readonly #node: TalosNode;
   readonly #method: DescMethod;
   readonly #handlersOf: (node: TalosNode) => Record<string, AnyHandler | undefined>;
@@ -94,7 +94,7 @@ class Wrapped {
   };
 
   #route(call: Incoming) {
-    refuseUntimely(call, this.#node);
+    checkCertificateValidity(call, this.#node);
     return routeOf(this.#node, this.#method.parent.typeName, call.metadata);
   }
 
@@ -105,7 +105,7 @@ class Wrapped {
   #handlerOf(target: Target, { roles }: TalosCall): AnyHandler {
     const { node } = target;
     if (node === undefined || target.gone?.aborted === true) throw unreachable(target.name);
-    refuseAccess(node, `${this.#method.parent.typeName}/${this.#method.name}`, roles);
+    authorizeCall(node, `${this.#method.parent.typeName}/${this.#method.name}`, roles);
     const handler = this.#handlersOf(node)[this.#method.localName];
     if (handler === undefined) throw new Refusal(status.UNIMPLEMENTED, `method ${this.#method.name} not implemented`);
     return handler;
@@ -119,7 +119,7 @@ class Wrapped {
   async #askForMany(target: Target, request: unknown, context: TalosCall): Promise<object[]> {
     try {
       const { messages = [] } = (await this.#ask(target, request, context)) as { messages?: object[] };
-      return messages.map((message) => answeredBy(target.name, message));
+      return messages.map((message) => withHostname(target.name, message));
     } catch (reason) {
       return [{ metadata: failureOf(target.name, reason) }];
     }
@@ -135,7 +135,7 @@ class Wrapped {
   async *#streamForMany(target: Target, request: unknown, context: TalosCall): AsyncGenerator<object, void> {
     try {
       for await (const message of this.#stream(target, request, context)) {
-        yield answeredBy(target.name, message);
+        yield withHostname(target.name, message);
       }
     } catch (reason) {
       yield { metadata: failureOf(target.name, reason) };
@@ -157,7 +157,7 @@ class Wrapped {
 }
 
 /** Adds the responding hostname. Clears `$typeName` so that nested values are converted to messages too. */
-function answeredBy(hostname: string, message: object): object {
+function withHostname(hostname: string, message: object): object {
   return { ...message, $typeName: undefined, metadata: { hostname } };
 }
 

@@ -1,10 +1,10 @@
 import { status } from '@grpc/grpc-js';
 import type { NodeView } from '../node/talos-host.ts';
-import { isSince } from '../node/talos-release.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import { Refusal } from './talos-call.ts';
 
 /** Roles allowed per method, from the Talos RBAC rules. Unlisted methods require os:admin. */
-const needs: Readonly<Record<string, readonly string[]>> = {
+const allowedRoles: Readonly<Record<string, readonly string[]>> = {
   ...rules(['os:admin', 'os:operator', 'os:reader'], 'machine.MachineService', [
     ...['Version', 'ServiceList', 'Events', 'Dmesg', 'Logs', 'List', 'ImageList'],
     ...['EtcdMemberList', 'EtcdStatus', 'EtcdAlarmList'],
@@ -38,36 +38,36 @@ const openInMaintenance: ReadonlySet<string> = new Set([
 ]);
 
 /** All methods of the separate maintenance mode server in Talos before 1.13. */
-const oldMaintenance: ReadonlySet<string> = new Set([
+const legacyMaintenanceMethods: ReadonlySet<string> = new Set([
   'machine.MachineService/ApplyConfiguration',
   'storage.StorageService/BlockDeviceWipe',
   'cosi.resource.State/Get',
   'cosi.resource.State/List',
   'cosi.resource.State/Watch',
 ]);
-const refusedInOldMaintenance: ReadonlySet<string> = new Set(
+const refusedInLegacyMaintenance: ReadonlySet<string> = new Set(
   ['Version', 'Reset', 'Upgrade', 'MetaWrite', 'MetaDelete'].map((method) => `machine.MachineService/${method}`),
 );
 
 type Node = Pick<NodeView, 'isConfigured' | 'version'>;
 
 /** Whether the node runs the separate maintenance mode server of Talos before 1.13. */
-export const isOldMaintenance = (node: Node): boolean => !node.isConfigured && !isSince(node.version, 13);
+export const isLegacyMaintenance = (node: Node): boolean => !node.isConfigured && !isTalosAtLeast(node.version, 13);
 
 /** Throws a `Refusal` if these roles may not make the call on this node. `path` is `service/Method`. */
-export function refuseAccess(node: Node, path: string, roles: readonly string[]): void {
-  if (isOldMaintenance(node)) {
-    if (oldMaintenance.has(path)) return;
+export function authorizeCall(node: Node, path: string, roles: readonly string[]): void {
+  if (isLegacyMaintenance(node)) {
+    if (legacyMaintenanceMethods.has(path)) return;
     throw new Refusal(
       status.UNIMPLEMENTED,
-      refusedInOldMaintenance.has(path)
+      refusedInLegacyMaintenance.has(path)
         ? 'API is not implemented in maintenance mode'
         : `method ${path.split('/')[1] ?? ''} not implemented`,
     );
   }
   if (!node.isConfigured && openInMaintenance.has(path)) return;
-  const allowed = needs[path] ?? ['os:admin'];
-  const isNew = isSince(node.version, 13);
+  const allowed = allowedRoles[path] ?? ['os:admin'];
+  const isNew = isTalosAtLeast(node.version, 13);
   const known = roles.filter((role) => role !== 'os:meta:writer' || isNew);
   if (!known.some((role) => allowed.includes(role))) throw new Refusal(status.PERMISSION_DENIED, 'not authorized');
 }
@@ -98,7 +98,7 @@ function certificateOf(call: CallWithPeer): PeerCertificate | undefined {
  * Throws a `Refusal` if the client certificate is expired or not yet valid by the node's clock. Real Talos aborts the
  * handshake instead.
  */
-export function refuseUntimely(call: CallWithPeer, node: Pick<NodeView, 'isConfigured' | 'host'>): void {
+export function checkCertificateValidity(call: CallWithPeer, node: Pick<NodeView, 'isConfigured' | 'host'>): void {
   if (!node.isConfigured) return;
   const certificate = certificateOf(call);
   if (certificate === undefined) return;

@@ -12,23 +12,23 @@ import { TimeService } from '../../talos/gen/time/time_pb.ts';
 import { grpcService } from '../../talos/wire/grpc-service.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { isSince } from '../node/talos-release.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import type { Identity } from '../sim-pki.ts';
-import { apiUp } from './node-apis.ts';
+import { registerNodeApi } from './node-apis.ts';
 import { serveNode } from './serve-node.ts';
 import { imageHandlers } from './services/image-service.ts';
 import { lifecycleHandlers } from './services/lifecycle-service.ts';
 import { machineHandlers } from './services/machine-service.ts';
 import {
-  arrayHandlers,
   clusterHandlers,
   inspectHandlers,
   lvmHandlers,
+  mdHandlers,
   storageHandlers,
   timeHandlers,
 } from './services/other-services.ts';
 import { stateHandlers } from './services/state-service.ts';
-import { isOldMaintenance } from './talos-access.ts';
+import { isLegacyMaintenance } from './talos-access.ts';
 
 const apidPort = 50_000;
 const grpcGoDefaultBytes = 4 * 2 ** 20;
@@ -49,7 +49,7 @@ export async function listenTalos(
   { address, identity, clientCa }: { address: string; identity: Identity; clientCa?: string },
 ): Promise<TalosListener> {
   const server = new Server({
-    'grpc.max_receive_message_length': isOldMaintenance(node) ? grpcGoDefaultBytes : apidMaxBytes,
+    'grpc.max_receive_message_length': isLegacyMaintenance(node) ? grpcGoDefaultBytes : apidMaxBytes,
     'grpc.max_send_message_length': apidMaxBytes,
   });
   addServices(server, node);
@@ -98,16 +98,16 @@ function addServices(server: Server, node: TalosNode): void {
   add(MachineService, machineHandlers);
   add(StorageService, storageHandlers);
   add(State, stateHandlers);
-  if (isOldMaintenance(node)) return;
+  if (isLegacyMaintenance(node)) return;
   add(TimeService, timeHandlers);
   add(ClusterService, clusterHandlers);
   add(InspectService, inspectHandlers);
-  if (!isSince(node.version, 13)) return;
+  if (!isTalosAtLeast(node.version, 13)) return;
   add(ImageService, imageHandlers);
   add(LifecycleService, lifecycleHandlers);
-  if (!isSince(node.version, 14)) return;
+  if (!isTalosAtLeast(node.version, 14)) return;
   add(LVMService, lvmHandlers);
-  add(MDService, arrayHandlers);
+  add(MDService, mdHandlers);
 }
 
 /** Serves the API of a configured node. Returns `undefined` while no control plane can sign its certificate. */
@@ -128,7 +128,7 @@ export async function listenConfigured(node: TalosNode, config: NodeConfig): Pro
   };
   if (time.epoch !== epoch) await node.renewCertificate();
   const gone = new AbortController();
-  apiUp({ node, gone: gone.signal });
+  registerNodeApi({ node, gone: gone.signal });
   return {
     ...listener,
     close: () => {

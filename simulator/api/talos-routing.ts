@@ -1,6 +1,6 @@
 import { type Metadata, status } from '@grpc/grpc-js';
 import type { TalosNode } from '../node/talos-node.ts';
-import { apiAt } from './node-apis.ts';
+import { findNodeApi } from './node-apis.ts';
 import { Refusal } from './talos-call.ts';
 
 /** The nodes that handle a call. */
@@ -39,7 +39,7 @@ export function routeOf(node: TalosNode, service: string, metadata: Metadata): R
   const isSelf = (name: string) => name === node.address || name === node.hostname || name === '127.0.0.1';
   const targetOf = (name: string): Target => {
     if (isSelf(name)) return { ...own, name };
-    const found = apiAt(node.host.fabric, name);
+    const found = findNodeApi(node.host.fabric, name);
     return { name, node: found?.node, gone: found?.gone };
   };
   if (one.length > 1) throw new Refusal(status.INVALID_ARGUMENT, 'only one target node is allowed');

@@ -4,16 +4,16 @@ import {
   type ApplyConfigurationRequest,
   ApplyConfigurationRequest_Mode as Mode,
 } from '../../talos/gen/machine/machine_pb.ts';
-import { isOldMaintenance } from '../api/talos-access.ts';
+import { isLegacyMaintenance } from '../api/talos-access.ts';
 import { Refusal } from '../api/talos-call.ts';
 import { matchDisk } from '../disk/match-disk.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { isSince } from '../node/talos-release.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import { needsReboot } from './needs-reboot.ts';
 import { type NodeConfig, readNodeConfig } from './node-config.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
-export interface Taken {
+export interface ApplyResult {
   /** The apply mode that was actually used. */
   readonly mode: Mode;
   readonly details: string;
@@ -21,10 +21,10 @@ export interface Taken {
 }
 
 /** Handles ApplyConfiguration or throws a `Refusal`. In maintenance mode the config starts the installation. */
-export function takeConfig(node: TalosNode, request: ApplyConfigurationRequest): Taken {
+export function applyConfiguration(node: TalosNode, request: ApplyConfigurationRequest): ApplyResult {
   const { mode } = request;
   // Before 1.14, any request in another mode cancels a pending try-mode rollback, even if it is refused or a dry run.
-  if (mode !== Mode.TRY && !isSince(node.version, 14)) endTrial(node);
+  if (mode !== Mode.TRY && !isTalosAtLeast(node.version, 14)) cancelTryRollback(node);
   refuseMode(node, mode);
   if (node.stage === 'installing' || node.stage === 'rebooting' || node.isRebootDue) {
     throw new Refusal(status.FAILED_PRECONDITION, 'a configuration is being applied');
@@ -33,20 +33,24 @@ export function takeConfig(node: TalosNode, request: ApplyConfigurationRequest):
   if ('problems' in read) throw invalid(read.problems);
   const { config } = read;
   // The install disk is validated only on a node that is not installed yet.
-  const wish = config.install?.disk;
+  const installDisk = config.install?.disk;
   if (
     node.systemDisk?.install?.config === undefined &&
-    wish !== undefined &&
-    matchDisk(wish, node.host.disks) === undefined
+    installDisk !== undefined &&
+    matchDisk(installDisk, node.host.disks) === undefined
   ) {
     throw invalid(['no disk matches the install disk selector']);
   }
-  const taken = node.isConfigured ? takeWhileRunning(node, config, request) : takeInMaintenance(node, config, mode);
-  return request.dryRun ? onlyTold(taken, node.config, config) : taken;
+  const taken = node.isConfigured ? applyWhileRunning(node, config, request) : applyInMaintenance(node, config, mode);
+  return request.dryRun ? dryRunResult(taken, node.config, config) : taken;
 }
 
 /** The result of a dry run: the action that would be taken and the config diff. */
-function onlyTold({ mode, details }: Taken, before: NodeConfig | undefined, { text }: NodeConfig): Taken {
+function dryRunResult(
+  { mode, details }: ApplyResult,
+  before: NodeConfig | undefined,
+  { text }: NodeConfig,
+): ApplyResult {
   const diff = before === undefined ? '' : unifiedDiff(before.text, text);
   const summary = details === '' ? '' : `${details} (skipped in dry-run).\n`;
   const shown = before === undefined ? '' : `Config diff:\n\n${diff === '' ? 'No changes.\n' : diff}`;
@@ -54,14 +58,14 @@ function onlyTold({ mode, details }: Taken, before: NodeConfig | undefined, { te
 }
 
 function refuseMode(node: TalosNode, mode: Mode): void {
-  const isRefused = isOldMaintenance(node)
+  const isRefused = isLegacyMaintenance(node)
     ? mode === Mode.NO_REBOOT || mode === Mode.STAGED
-    : node.isConfigured && mode === Mode.REBOOT && isSince(node.version, 14);
+    : node.isConfigured && mode === Mode.REBOOT && isTalosAtLeast(node.version, 14);
   if (isRefused) throw new Refusal(status.UNIMPLEMENTED, `apply configuration mode ${mode} is not supported`);
 }
 
-function takeInMaintenance(node: TalosNode, config: NodeConfig, mode: Mode): Taken {
-  const isOld = isOldMaintenance(node);
+function applyInMaintenance(node: TalosNode, config: NodeConfig, mode: Mode): ApplyResult {
+  const isOld = isLegacyMaintenance(node);
   if (mode === Mode.STAGED) return { mode, details: 'Staged configuration', takeEffect: () => undefined };
   const used = isOld || mode === Mode.TRY ? mode : Mode.NO_REBOOT;
   return {
@@ -86,24 +90,25 @@ const applied: Readonly<Record<Mode, string>> = {
 /**
  * Without a reboot, only the config that the simulated node reports changes; the rest takes effect at the next boot.
  */
-function takeWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyConfigurationRequest): Taken {
+function applyWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyConfigurationRequest): ApplyResult {
   const { mode } = request;
   const before = node.config;
   // Talos 1.14 never reboots automatically: changes that need a reboot wait for the next one.
-  const reason = before === undefined || isSince(node.version, 14) ? undefined : needsReboot(before.text, config.text);
+  const reason =
+    before === undefined || isTalosAtLeast(node.version, 14) ? undefined : needsReboot(before.text, config.text);
   if (reason !== undefined && (mode === Mode.NO_REBOOT || mode === Mode.TRY)) {
     throw new Refusal(status.INVALID_ARGUMENT, `this config change can't be applied in immediate mode: ${reason}`);
   }
   const used = mode === Mode.AUTO ? (reason === undefined ? Mode.NO_REBOOT : Mode.REBOOT) : mode;
-  const keep = () => {
-    endTrial(node);
+  const persist = () => {
+    cancelTryRollback(node);
     node.kept = config.text;
     const install = node.systemDisk?.install;
     if (install !== undefined) install.config = config.text;
   };
   const takeEffect = () => {
-    if (used === Mode.TRY) beginTrial(node, Number(request.tryModeTimeout?.seconds ?? 60n) * 1000);
-    else keep();
+    if (used === Mode.TRY) scheduleTryRollback(node, Number(request.tryModeTimeout?.seconds ?? 60n) * 1000);
+    else persist();
     const trusted = node.config?.trusted.join();
     if (used === Mode.NO_REBOOT || used === Mode.TRY) node.change({ config });
     if (node.config?.trusted.join() !== trusted) void node.renewCertificate();
@@ -123,10 +128,10 @@ function takeWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyCon
  * Schedules the try-mode rollback to the current config. Since 1.14.3, a repeated try rolls back to the config from
  * before the first.
  */
-function beginTrial(node: TalosNode, span: number): void {
-  const earlier = isSince(node.version, 14, 3) ? node.trial?.before : undefined;
+function scheduleTryRollback(node: TalosNode, span: number): void {
+  const earlier = isTalosAtLeast(node.version, 14, 3) ? node.trial?.before : undefined;
   const before = earlier ?? node.config;
-  endTrial(node);
+  cancelTryRollback(node);
   if (before === undefined) return;
   const timer = new AbortController();
   node.trial = { before, timer };
@@ -137,7 +142,7 @@ function beginTrial(node: TalosNode, span: number): void {
   });
 }
 
-function endTrial(node: TalosNode): void {
+function cancelTryRollback(node: TalosNode): void {
   node.trial?.timer.abort();
   node.trial = undefined;
 }

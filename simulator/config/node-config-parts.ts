@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { type DiskWish, parseDiskWish } from '../disk/match-disk.ts';
-import { isSince } from '../node/talos-release.ts';
+import { type InstallDiskSpec, parseInstallDisk } from '../disk/match-disk.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import type { ConfigDocuments } from './node-config-documents.ts';
 
 type Main = ConfigDocuments['main'];
@@ -54,7 +54,7 @@ export function readInstall(
   { machine }: Main,
   others: Others,
   minor: string,
-): { readonly image: string | undefined; readonly disk: DiskWish } | { readonly problem: string } | undefined {
+): { readonly image: string | undefined; readonly disk: InstallDiskSpec } | { readonly problem: string } | undefined {
   const unattended = others.find(({ kind }) => kind === 'UnattendedInstallConfig');
   if (unattended !== undefined) {
     const read = unattendedShape.safeParse(unattended);
@@ -63,8 +63,8 @@ export function readInstall(
     return { image: installer?.image, disk: { kind: 'expression', expression: provisioning.diskSelector.match } };
   }
   if (machine.install === undefined)
-    return isSince(`${minor}.0`, 14) ? undefined : { problem: 'install instructions are required' };
-  const disk = parseDiskWish(machine.install);
+    return isTalosAtLeast(`${minor}.0`, 14) ? undefined : { problem: 'install instructions are required' };
+  const disk = parseInstallDisk(machine.install);
   return 'problem' in disk ? disk : { image: machine.install.image, disk };
 }
 

@@ -1,4 +1,4 @@
-import type { DiskWish } from '../disk/match-disk.ts';
+import type { InstallDiskSpec } from '../disk/match-disk.ts';
 import { talosMinor } from '../node/talos-release.ts';
 import { readDocuments } from './node-config-documents.ts';
 import { hasDefaultRoute, kubernetesOf, legacyAddresses, linkAddresses, readInstall } from './node-config-parts.ts';
@@ -15,7 +15,7 @@ export interface NodeConfig {
   /** `undefined`: the node derives a name from its hardware, as with `auto: stable`. */
   readonly hostname: string | undefined;
   /** `undefined`: the node does not install automatically (1.14). */
-  readonly install: { readonly image: string | undefined; readonly disk: DiskWish } | undefined;
+  readonly install: { readonly image: string | undefined; readonly disk: InstallDiskSpec } | undefined;
   readonly addresses: readonly { readonly link: string; readonly cidr: string }[];
   readonly vip: string | undefined;
   /** Links configured as down. */

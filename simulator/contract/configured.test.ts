@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { millis } from '../../core/values/millis.ts';
 import { connectTalos, type TalosClient } from '../../talos/index.ts';
 import { type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
-import { outcomeNow, outcomeOf, type RecordedCall, recordedCalls } from './recorded-calls.ts';
+import { liveOutcome, outcomeOf, type RecordedCall, recordedCalls } from './recorded-calls.ts';
 
 let lone: LoneNode;
 let client: TalosClient;
@@ -30,7 +30,7 @@ it('a running control plane matches the "configured" recording', async () => {
   await client.bootstrap();
   while (lone.node.services.get('etcd')?.healthy !== true) await lone.node.host.clock.sleep(millis(100));
   for (const row of await recordedCalls('configured')) {
-    expect([row.call, row.of, await outcomeNow(ask(row), row)]).toEqual([row.call, row.of, outcomeOf(row)]);
+    expect([row.call, row.of, await liveOutcome(ask(row), row)]).toEqual([row.call, row.of, outcomeOf(row)]);
   }
 });
 

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
 import { connectTalos, type TalosClient } from '../../talos/index.ts';
 import { etcdOnVip, type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
-import { outcomeNow, outcomeOf, type RecordedCall, recordedCalls } from './recorded-calls.ts';
+import { liveOutcome, outcomeOf, type RecordedCall, recordedCalls } from './recorded-calls.ts';
 
 /** The config's Kubernetes endpoint is unreachable. */
 const withoutKubernetes = (config: string) => config.replaceAll(/(https:\/\/127\.\d+\.)2\.1:6443/g, '$19.9:6443');
@@ -42,7 +42,7 @@ describe('simulated etcd compared with recordings of a real node', () => {
   ])('matches the $recording recording', async ({ recording, patch }) => {
     const { client } = await start((config) => withoutKubernetes(patch(config)));
     for (const row of await recordedCalls(recording)) {
-      expect([row.call, await outcomeNow(ask(client, row, 1n), row)]).toEqual([row.call, outcomeOf(row)]);
+      expect([row.call, await liveOutcome(ask(client, row, 1n), row)]).toEqual([row.call, outcomeOf(row)]);
     }
   });
 
@@ -71,7 +71,7 @@ describe('simulated etcd compared with recordings of a real node', () => {
     const { lone, client } = await start((config) => withoutKubernetes(etcdOnVip(config)));
     const paused = clusterOf(lone).add('cp-2', '127.106.2.12', false);
     const rows = await recordedCalls('etcd-quorum-lost');
-    const outcomes = await Promise.all(rows.map((row) => outcomeNow(ask(client, row, paused.id), row)));
+    const outcomes = await Promise.all(rows.map((row) => liveOutcome(ask(client, row, paused.id), row)));
     expect(outcomes).toEqual(rows.map(outcomeOf));
   });
 });

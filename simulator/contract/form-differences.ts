@@ -1,8 +1,8 @@
 /** Lists the path and type of each value, such as `status.ready` → `boolean`. List items are at `list[]`. */
-function placesOf(value: unknown, path = ''): [string, string][] {
-  if (Array.isArray(value)) return [[path, 'list'], ...value.flatMap((one) => placesOf(one, `${path}[]`))];
+function typesByPath(value: unknown, path = ''): [string, string][] {
+  if (Array.isArray(value)) return [[path, 'list'], ...value.flatMap((one) => typesByPath(one, `${path}[]`))];
   if (typeof value !== 'object' || value === null) return [[path, typeof value]];
-  const inner = Object.entries(value).flatMap(([key, one]) => placesOf(one, path === '' ? key : `${path}.${key}`));
+  const inner = Object.entries(value).flatMap(([key, one]) => typesByPath(one, path === '' ? key : `${path}.${key}`));
   return path === '' ? inner : [[path, 'object'], ...inner];
 }
 
@@ -10,12 +10,12 @@ function placesOf(value: unknown, path = ''): [string, string][] {
  * Lists the differences in shape between simulated and recorded values. A field present in every recorded value is
  * required, except in list items. A field present in none is not allowed.
  */
-export function formDifferences(recorded: readonly unknown[], simulated: readonly unknown[]): string[] {
-  const real = recorded.map((one) => new Map(placesOf(one)));
+export function shapeDifferences(recorded: readonly unknown[], simulated: readonly unknown[]): string[] {
+  const real = recorded.map((one) => new Map(typesByPath(one)));
   const known = new Map(real.flatMap((places) => [...places]));
   const needed = [...known.keys()].filter((path) => !path.includes('[]') && real.every((places) => places.has(path)));
   const differences = simulated.flatMap((one) => {
-    const places = new Map(placesOf(one));
+    const places = new Map(typesByPath(one));
     return [
       ...needed.filter((path) => !places.has(path)).map((path) => `${path} is missing`),
       ...[...places].flatMap(([path, kind]) => {

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
-import { formDifferences } from './form-differences.ts';
+import { shapeDifferences } from './form-differences.ts';
 
 interface Recording {
   /** Types for which the recorded node had no resources. */
@@ -52,7 +52,7 @@ describe('simulated resources compared with recordings of a real node', () => {
       const [namespace = '', type = ''] = key.split(' ');
       const simulated = resources.list(namespace, type).map(({ spec }) => parse(spec?.yamlSpec ?? '') as unknown);
       if (simulated.length === 0) return notSimulated.has(type) ? [] : [`${type}: not served by the simulator`];
-      const forms = formDifferences(
+      const forms = shapeDifferences(
         of.map(({ spec }) => spec),
         simulated,
       );

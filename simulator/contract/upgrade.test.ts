@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { millis } from '../../core/values/millis.ts';
-import { connectTalos, isOtherNext, readBootEntries, type TalosClient } from '../../talos/index.ts';
+import { connectTalos, nextBootEntryDiffers, readBootEntries, type TalosClient } from '../../talos/index.ts';
 import { type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
 
 const loader = '4a67b082-0a4c-41cf-b6c7-440b29bb8c4f';
@@ -56,7 +56,7 @@ it('loses the fallback entry when META is written between an upgrade and its reb
   expect(onDisk()).toEqual(parse(await readFile(recording, 'utf8')));
   // A resumed upgrade still detects that the new version is waiting for a reboot.
   const entries = await readBootEntries(client);
-  expect([isOtherNext(entries), entries.fallback]).toEqual([true, undefined]);
+  expect([nextBootEntryDiffers(entries), entries.fallback]).toEqual([true, undefined]);
 });
 
 it('matches the boot entries of a real node through an upgrade, a rollback and a hung boot', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskScenario } from '../scenario.ts';
-import { matchDisk, parseDiskWish } from './match-disk.ts';
+import { matchDisk, parseInstallDisk } from './match-disk.ts';
 
 const disk = (name: string, more: Partial<DiskScenario>): { hardware: DiskScenario } => ({
   hardware: {
@@ -20,8 +20,8 @@ const disks = [
   disk('nvme1n1', { serial: 'A2', sizeBytes: 4_000_000_000_000n }),
   disk('sda', { serial: 'B1', transport: 'sata', rotational: true }),
 ];
-const find = (install: Parameters<typeof parseDiskWish>[0]) => {
-  const wish = parseDiskWish(install);
+const find = (install: Parameters<typeof parseInstallDisk>[0]) => {
+  const wish = parseInstallDisk(install);
   return 'problem' in wish ? wish.problem : matchDisk(wish, disks)?.hardware.name;
 };
 

@@ -2,7 +2,7 @@ import { evaluate } from '@marcbachmann/cel-js';
 import type { DiskScenario } from '../scenario.ts';
 
 /** The install disk in a machine config. `diskSelector` takes precedence over `disk`. */
-export type DiskWish =
+export type InstallDiskSpec =
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'selector'; readonly terms: Readonly<Record<string, string>> }
   /** A CEL expression over `disk` (Talos 1.14). */
@@ -12,10 +12,10 @@ const globFields = ['model', 'serial', 'modalias', 'uuid', 'wwid', 'busPath'] as
 const types = ['nvme', 'sd', 'hdd', 'ssd'];
 
 /** Metal mode requires `disk` or `diskSelector`. Selector keys that Talos does not support are rejected. */
-export function parseDiskWish(install: {
+export function parseInstallDisk(install: {
   readonly disk?: string | undefined;
   readonly diskSelector?: Readonly<Record<string, string>> | undefined;
-}): DiskWish | { readonly problem: string } {
+}): InstallDiskSpec | { readonly problem: string } {
   const { disk, diskSelector } = install;
   if (diskSelector === undefined) {
     if (disk === undefined || disk === '') return { problem: 'an install disk is required' };
@@ -34,18 +34,19 @@ export function parseDiskWish(install: {
  * The first matching disk, as Talos selects it. Disks without a transport (loop, device mapper) never match a selector.
  */
 export function matchDisk<Disk extends { readonly hardware: DiskScenario }>(
-  wish: DiskWish,
+  spec: InstallDiskSpec,
   disks: readonly Disk[],
 ): Disk | undefined {
-  if (wish.kind === 'path') return disks.find(({ hardware }) => hardware.path === wish.path);
-  if (wish.kind === 'expression') {
+  if (spec.kind === 'path') return disks.find(({ hardware }) => hardware.path === spec.path);
+  if (spec.kind === 'expression') {
     return disks.find(
-      ({ hardware }) => evaluate(wish.expression, { disk: celDisk(hardware), system_disk: false }) === true,
+      ({ hardware }) => evaluate(spec.expression, { disk: celDisk(hardware), system_disk: false }) === true,
     );
   }
   return disks.find(
     ({ hardware }) =>
-      hardware.transport !== '' && Object.entries(wish.terms).every(([field, term]) => fits(hardware, field, term)),
+      hardware.transport !== '' &&
+      Object.entries(spec.terms).every(([field, term]) => matchesTerm(hardware, field, term)),
   );
 }
 
@@ -54,7 +55,7 @@ const celDisk = (disk: DiskScenario) => ({
   ...{ transport: disk.transport, rotational: disk.rotational, size: disk.sizeBytes, readonly: false, cdrom: false },
 });
 
-function fits(disk: DiskScenario, field: string, term: string): boolean {
+function matchesTerm(disk: DiskScenario, field: string, term: string): boolean {
   switch (field) {
     case 'model':
     case 'serial':

@@ -20,7 +20,7 @@ export interface TalosInstall {
 export const fallbackKey = 6;
 
 /** Installs an upgrade: adds the new boot entry, makes it the default and records the fallback in META. */
-export function installBeside(install: TalosInstall, version: string, schematic?: string): EntryChange {
+export function installUpgrade(install: TalosInstall, version: string, schematic?: string): EntryChange {
   const change = install.boot.upgrade(version, schematic);
   if (change.fallback !== undefined) {
     install.meta = new Map([...install.meta, [fallbackKey, Buffer.from(change.fallback)]]);
@@ -79,7 +79,7 @@ export class SimDisk {
   }
 
   /** Simulates an installer that fails after partitioning. Talos then treats the disk as its system disk. */
-  breakOffInstall(version: string): void {
+  failInstall(version: string): void {
     this.writeTalos(version, undefined);
     this.signatures = this.signatures.filter(({ partition }) => partition < 3);
   }

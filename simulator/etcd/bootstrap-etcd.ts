@@ -2,7 +2,7 @@ import { status } from '@grpc/grpc-js';
 import type { BootstrapRequest } from '../../talos/gen/machine/machine_pb.ts';
 import { Refusal } from '../api/talos-call.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { isSince } from '../node/talos-release.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import { pace } from '../time/pace.ts';
 import { readSnapshot } from './etcd-snapshot.ts';
 
@@ -10,9 +10,9 @@ import { readSnapshot } from './etcd-snapshot.ts';
 export async function bootstrapEtcd(node: TalosNode, request: BootstrapRequest): Promise<void> {
   const { fabric } = node.host;
   try {
-    refuseEarly(node);
-    await awaitClock(node);
-    const { install, ca, source } = look(node, request);
+    checkBootstrapAvailable(node);
+    await waitForTimeSync(node);
+    const { install, ca, source } = validateBootstrap(node, request);
     const { cluster, member } = fabric.etcd.bootstrap(ca, node.hostname, node.address);
     install.etcd = { clusterId: cluster.id, memberId: member.id };
     if (source !== undefined) fabric.restorePlane(source, cluster.id);
@@ -22,10 +22,10 @@ export async function bootstrapEtcd(node: TalosNode, request: BootstrapRequest):
   }
 }
 
-function refuseEarly({ config, version, services }: TalosNode): void {
+function checkBootstrapAvailable({ config, version, services }: TalosNode): void {
   if (config?.type !== 'controlplane') {
     throw new Refusal(
-      config !== undefined && !isSince(version, 13) ? status.FAILED_PRECONDITION : status.UNIMPLEMENTED,
+      config !== undefined && !isTalosAtLeast(version, 13) ? status.FAILED_PRECONDITION : status.UNIMPLEMENTED,
       'bootstrap is only available on control plane nodes',
     );
   }
@@ -35,13 +35,13 @@ function refuseEarly({ config, version, services }: TalosNode): void {
 }
 
 /** Waits for time sync, because the etcd certificates are dated by the node's clock. */
-async function awaitClock({ host }: TalosNode): Promise<void> {
+async function waitForTimeSync({ host }: TalosNode): Promise<void> {
   const { clock, time } = host;
   if (!time.isInSync) await clock.sleep(pace.bootstrapClockWait);
   if (!time.isInSync) throw new Refusal(status.FAILED_PRECONDITION, 'time is not in sync yet');
 }
 
-function look({ config, systemDisk }: TalosNode, { recoverEtcd, recoverSkipHashCheck }: BootstrapRequest) {
+function validateBootstrap({ config, systemDisk }: TalosNode, { recoverEtcd, recoverSkipHashCheck }: BootstrapRequest) {
   const install = systemDisk?.install;
   const ca = config?.cluster.etcdCa?.crt;
   if (install === undefined || ca === undefined) {

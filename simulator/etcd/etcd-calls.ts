@@ -1,14 +1,14 @@
 import { status } from '@grpc/grpc-js';
 import { EtcdMemberAlarm_AlarmType as AlarmType } from '../../talos/gen/machine/etcd_pb.ts';
 import type { MachineService } from '../../talos/gen/machine/machine_pb.ts';
-import { pieces } from '../api/calls/file-calls.ts';
+import { streamChunks } from '../api/calls/file-calls.ts';
 import { requireControlPlane } from '../api/require-control-plane.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from '../api/talos-call.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
 import { databaseBytes, takeSnapshot, usedBytes } from './etcd-snapshot.ts';
 import { requireLeader } from './etcd-without-leader.ts';
-import { ownEtcd, wholeEtcd } from './reach-etcd.ts';
+import { connectEtcdCluster, connectLocalEtcd } from './reach-etcd.ts';
 
 type EtcdHandlers = Pick<
   TalosHandlers<typeof MachineService>,
@@ -39,18 +39,18 @@ const startedMember = {
 
 /** The etcd calls of MachineService. Some go to the local member, others to any member of the cluster. */
 export function etcdCalls(node: TalosNode): EtcdHandlers {
-  const own = (what: string, { signal }: TalosCall) => {
+  const localMember = (what: string, { signal }: TalosCall) => {
     requireControlPlane(node, what);
-    return ownEtcd(node, signal);
+    return connectLocalEtcd(node, signal);
   };
-  const whole = (what: string, { signal }: TalosCall) => {
+  const anyMember = (what: string, { signal }: TalosCall) => {
     requireControlPlane(node, what);
-    return wholeEtcd(node, signal);
+    return connectEtcdCluster(node, signal);
   };
   return {
     async etcdMemberList({ queryLocal }, call) {
       const what = 'member list';
-      const cluster = queryLocal ? (await own(what, call)).cluster : await whole(what, call);
+      const cluster = queryLocal ? (await localMember(what, call)).cluster : await anyMember(what, call);
       await requireLeader(node, cluster, 'etcdMemberList', call.signal);
       const members = cluster.listed.map(({ id, hostname, address, isLearner, isNamed }) => ({
         id,
@@ -63,7 +63,7 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
     },
 
     async etcdRemoveMemberByID({ memberId }, call) {
-      const cluster = await whole('etcd remove member', call);
+      const cluster = await anyMember('etcd remove member', call);
       cluster.noteRemoval(memberId);
       await requireLeader(node, cluster, 'etcdRemoveMemberByID', call.signal, memberId);
       const failed = `failed to remove member ${memberId}: etcdserver:`;
@@ -82,7 +82,7 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
     },
 
     async etcdForfeitLeadership(_, call) {
-      const cluster = await whole('etcd forfeit leadership', call);
+      const cluster = await anyMember('etcd forfeit leadership', call);
       await requireLeader(node, cluster, 'etcdForfeitLeadership', call.signal);
       if (cluster.members.size === 1) {
         throw new Refusal(status.UNKNOWN, 'failed to forfeit leadership: cannot forfeit leadership, only one member');
@@ -94,7 +94,7 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
     },
 
     async etcdStatus(_, call) {
-      const { cluster, member } = await own('etcd status', call);
+      const { cluster, member } = await localMember('etcd status', call);
       const leader = node.isEtcdCutOff ? undefined : cluster.leader;
       const memberStatus = {
         ...startedMember,
@@ -111,7 +111,7 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
     },
 
     async *etcdSnapshot(_, call) {
-      yield* pieces(takeSnapshot((await own('etcd snapshot', call)).cluster));
+      yield* streamChunks(takeSnapshot((await localMember('etcd snapshot', call)).cluster));
     },
 
     async etcdRecover(requests) {
@@ -127,35 +127,35 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
     },
 
     async etcdAlarmList(_, call) {
-      const { cluster } = await own('etcd alarm list', call);
+      const { cluster } = await localMember('etcd alarm list', call);
       await requireLeader(node, cluster, 'etcdAlarmList', call.signal);
       return { messages: [{ memberAlarms: alarmsOf(cluster.alarms) }] };
     },
 
     async etcdAlarmDisarm(_, call) {
-      const { cluster } = await own('etcd alarm list', call);
+      const { cluster } = await localMember('etcd alarm list', call);
       await requireLeader(node, cluster, 'etcdAlarmDisarm', call.signal);
       // Talos passes no member ID, which disarms the alarms of all members.
       return { messages: [{ memberAlarms: alarmsOf(cluster.alarms.splice(0)) }] };
     },
 
     async etcdDefragment(_, call) {
-      await own('etcd defragment', call);
+      await localMember('etcd defragment', call);
       return { messages: [{}] };
     },
 
     async etcdDowngradeValidate({ version }, call) {
-      await own('etcd downgrade', call);
+      await localMember('etcd downgrade', call);
       return downgradeTo(version);
     },
 
     async etcdDowngradeEnable({ version }, call) {
-      await own('etcd downgrade', call);
+      await localMember('etcd downgrade', call);
       return downgradeTo(version);
     },
 
     async etcdDowngradeCancel(_, call) {
-      await own('etcd downgrade', call);
+      await localMember('etcd downgrade', call);
       throw new Refusal(status.UNKNOWN, 'etcdserver: no inflight downgrade job');
     },
   };
@@ -175,7 +175,7 @@ export async function leaveEtcdIfMember(node: TalosNode, signal: AbortSignal): P
 
 /** Removes the member, stops etcd and deletes its data. Throws if the remaining members would have no quorum. */
 async function leaveEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
-  const cluster = await wholeEtcd(node, signal);
+  const cluster = await connectEtcdCluster(node, signal);
   const id = node.etcdMemberId ?? 0n;
   cluster.noteRemoval(id);
   await requireLeader(node, cluster, 'etcdLeaveCluster', signal, id);

@@ -1,9 +1,9 @@
 import type { Millis } from '../../core/values/millis.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { inSync } from '../time/machine-time.ts';
+import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
-import { stillOnAfter } from '../time/still-on.ts';
-import { knownEtcd } from './reach-etcd.ts';
+import { sleepUnlessAborted } from '../time/still-on.ts';
+import { locateEtcd } from './reach-etcd.ts';
 
 /**
  * Runs the etcd service of a control plane until the signal aborts. It stays `Preparing` until the node is bootstrapped
@@ -14,18 +14,18 @@ export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<voi
   const install = node.systemDisk?.install;
   const ca = node.config?.cluster.etcdCa?.crt;
   if (install === undefined || ca === undefined) return;
-  const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
+  const stillOn = (span: Millis) => sleepUnlessAborted(random.around(span), clock, signal);
 
   const ownId = () => install.etcd?.memberId;
 
   if (!node.host.time.isInSync) {
     node.setService('etcd', 'Waiting', 'Waiting for time sync');
-    if (!(await inSync(node.host, signal))) return;
+    if (!(await waitUntilInSync(node.host, signal))) return;
   }
   node.setService('etcd', 'Preparing', 'Running pre state', false);
   while (install.etcd === undefined) {
     // Joining locates the cluster through the same endpoints as every other etcd call.
-    const cluster = knownEtcd(node) === undefined ? undefined : fabric.etcd.joinable(ca);
+    const cluster = locateEtcd(node) === undefined ? undefined : fabric.etcd.joinable(ca);
     const member = cluster?.addLearner(node.hostname, node.address);
     if (cluster !== undefined && member !== undefined) install.etcd = { clusterId: cluster.id, memberId: member.id };
     else if (!(await stillOn(pace.lookAgain))) return;

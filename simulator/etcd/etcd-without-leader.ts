@@ -7,7 +7,7 @@ import { aborted } from '../time/still-on.ts';
 import type { EtcdCluster } from './sim-etcd.ts';
 
 /** How an etcd call fails. */
-interface Ending {
+interface NoLeaderFailure {
   /** Delay before the error. With `never`, the call hangs until it is cancelled. */
   readonly after: Millis | 'never';
   /** The prefix that Talos adds to the etcd error; `ID` stands for the member ID. */
@@ -19,28 +19,28 @@ interface Ending {
  * and `etcdAlarmDisarm` follow the Talos source. Snapshot, status and defragment need only the local member and still
  * work.
  */
-const endings = {
-  etcdMemberList: { after: pace.etcdGivesUp },
+const noLeaderFailures = {
+  etcdMemberList: { after: pace.etcdReadTimeout },
   etcdForfeitLeadership: {
-    after: pace.etcdGivesUp,
+    after: pace.etcdReadTimeout,
     says: 'failed to forfeit leadership: failed to list etcd members: ',
   },
   etcdRemoveMemberByID: { after: pace.etcdRefuses, says: 'failed to remove member: failed to remove member ID: ' },
   etcdLeaveCluster: { after: pace.etcdRefuses, says: 'failed to leave cluster: failed to remove member ID: ' },
   etcdAlarmList: { after: 'never' },
   etcdAlarmDisarm: { after: 'never' },
-} as const satisfies Readonly<Record<string, Ending>>;
+} as const satisfies Readonly<Record<string, NoLeaderFailure>>;
 
 /** Returns if etcd has a leader. Otherwise fails the call with the real error after the real delay. */
 export async function requireLeader(
   { host, isEtcdCutOff }: TalosNode,
   cluster: EtcdCluster,
-  call: keyof typeof endings,
+  call: keyof typeof noLeaderFailures,
   signal: AbortSignal,
   memberId = 0n,
 ): Promise<void> {
   if (cluster.hasQuorum && !isEtcdCutOff) return;
-  const { after, says = '' }: Ending = endings[call];
+  const { after, says = '' }: NoLeaderFailure = noLeaderFailures[call];
   await (after === 'never' ? aborted(signal) : host.clock.sleep(after, signal));
   throw new Refusal(status.UNKNOWN, `${says.replace('ID', String(memberId))}etcdserver: no leader`);
 }

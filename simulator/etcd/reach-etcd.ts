@@ -6,7 +6,7 @@ import { aborted } from '../time/still-on.ts';
 import type { EtcdCluster, EtcdMember } from './sim-etcd.ts';
 
 /** The local etcd member and its cluster. If etcd is not running, fails after five seconds, as Talos does. */
-export async function ownEtcd(
+export async function connectLocalEtcd(
   node: TalosNode,
   signal: AbortSignal,
 ): Promise<{ readonly cluster: EtcdCluster; readonly member: EtcdMember }> {
@@ -21,8 +21,8 @@ export async function ownEtcd(
 }
 
 /** The etcd cluster, reached through the endpoints that Talos knows. Hangs until the signal aborts if none responds. */
-export async function wholeEtcd(node: TalosNode, signal: AbortSignal): Promise<EtcdCluster> {
-  const cluster = knownEtcd(node);
+export async function connectEtcdCluster(node: TalosNode, signal: AbortSignal): Promise<EtcdCluster> {
+  const cluster = locateEtcd(node);
   if (cluster !== undefined) return cluster;
   await aborted(signal);
   throw new Refusal(status.CANCELLED, 'context canceled');
@@ -33,7 +33,7 @@ export async function wholeEtcd(node: TalosNode, signal: AbortSignal): Promise<E
  * Kubernetes API if it has reached it since boot (EndpointController). Otherwise it knows only the VIP, on which etcd
  * does not listen when `cluster.etcd.advertisedSubnets` is set.
  */
-export function knownEtcd({ host, config, systemDisk, knowsMembers }: TalosNode): EtcdCluster | undefined {
+export function locateEtcd({ host, config, systemDisk, knowsMembers }: TalosNode): EtcdCluster | undefined {
   const { fabric } = host;
   const own = fabric.etcd.byId(systemDisk?.install?.etcd?.clusterId ?? 0n);
   const cluster = own ?? fabric.etcd.running(config?.cluster.etcdCa?.crt);
@@ -41,6 +41,6 @@ export function knownEtcd({ host, config, systemDisk, knowsMembers }: TalosNode)
     return undefined;
   }
   const { isDiscovered, isEtcdOnVip } = config.cluster;
-  const isTold = knowsMembers || (cluster.hasQuorum && fabric.planeFor(config) !== undefined);
-  return isDiscovered || isEtcdOnVip || isTold ? cluster : undefined;
+  const knowsEndpoints = knowsMembers || (cluster.hasQuorum && fabric.planeFor(config) !== undefined);
+  return isDiscovered || isEtcdOnVip || knowsEndpoints ? cluster : undefined;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../seeded-random.ts';
-import { EtcdWorld } from './sim-etcd.ts';
+import { EtcdClusters } from './sim-etcd.ts';
 
 const started = () => {
-  const world = new EtcdWorld(seededRandom('etcd'));
+  const world = new EtcdClusters(seededRandom('etcd'));
   const { cluster, member } = world.bootstrap('ca', 'cp-1', '10.0.0.1');
   member.isUp = true;
   return { world, cluster, member };

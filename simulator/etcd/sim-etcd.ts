@@ -18,8 +18,8 @@ export class EtcdCluster {
   readonly ca: string;
   readonly members = new Map<bigint, EtcdMember>();
   readonly alarms: { memberId: bigint; alarm: 'NOSPACE' | 'CORRUPT' }[] = [];
-  rashRemovals = 0;
-  usurpations = 0;
+  unsafeRemovals = 0;
+  replacedMembers = 0;
   readonly #random: SeededRandom;
   #leader: bigint | undefined;
   #term = 1n;
@@ -71,7 +71,7 @@ export class EtcdCluster {
 
   /** Counts a removal request that would lose quorum if etcd did not reject it. */
   noteRemoval(id: bigint): void {
-    if (this.members.has(id) && !this.#bearsLossOf(id)) this.rashRemovals += 1;
+    if (this.members.has(id) && !this.#bearsLossOf(id)) this.unsafeRemovals += 1;
   }
 
   #bearsLossOf(id: bigint): boolean {
@@ -95,7 +95,7 @@ export class EtcdCluster {
     if (!this.hasQuorum) return undefined;
     for (const old of this.listed.filter((one) => one.hostname === hostname)) {
       this.members.delete(old.id);
-      this.usurpations += 1;
+      this.replacedMembers += 1;
     }
     if ([...this.members.values()].some((member) => member.isLearner)) return undefined;
     return this.add(hostname, address, true);
@@ -117,7 +117,7 @@ export class EtcdCluster {
 }
 
 /** Every etcd cluster bootstrapped in this rack. There should be only one, but etcd does not enforce that. */
-export class EtcdWorld {
+export class EtcdClusters {
   readonly clusters: EtcdCluster[] = [];
   readonly #random: SeededRandom;
 

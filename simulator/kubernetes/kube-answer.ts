@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import type { KubeObject } from '../../cluster/kube/kube-object.ts';
 import { discoveryAt } from './kube-discovery.ts';
 import { mismatch, type Route, routeOf } from './kube-route.ts';
-import { answerOfService } from './kube-service-proxy.ts';
+import { proxyToService } from './kube-service-proxy.ts';
 import { evictPod } from './objects/kube-evict.ts';
 import { apiVersionOf, type KindInfo } from './objects/kube-kinds.ts';
 import { mergePatch, strategicMergePatch } from './objects/kube-patch.ts';
@@ -21,13 +21,13 @@ export interface KubeRequestParts {
   readonly version: string;
 }
 
-export type KubeAnswer =
+export type KubeResponse =
   | { readonly kind: 'object'; readonly code: number; readonly object: object }
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'watch'; readonly of: KindInfo; readonly options: WatchOptions };
 
 /** Handles one Kubernetes API request. Errors are thrown as `KubeError`. */
-export function answerKube(store: KubeStore, request: KubeRequestParts): KubeAnswer {
+export function handleKubeRequest(store: KubeStore, request: KubeRequestParts): KubeResponse {
   const parts = request.url.pathname.split('/').filter(Boolean).map(decodeURIComponent);
   const [root] = parts;
   if (['readyz', 'livez', 'healthz'].includes(root ?? '')) return { kind: 'text', text: 'ok' };
@@ -46,7 +46,7 @@ export function answerKube(store: KubeStore, request: KubeRequestParts): KubeAns
     const { uid = '' } = mustRead(store, routeOf(parts.slice(0, -1), store.kinds)).metadata;
     return { kind: 'text', text: store.workloads.printed.get(uid) ?? '' };
   }
-  const ofService = answerOfService(store, request, parts);
+  const ofService = proxyToService(store, request, parts);
   if (ofService !== undefined) return object(ofService.answer, ofService.status);
   const route = routeOf(parts, store.kinds);
   switch (request.method) {
@@ -74,7 +74,7 @@ function metricsOf(store: KubeStore): string {
   return Object.values(uses?.data ?? {}).join('\n');
 }
 
-const object = (value: object, code = 200): KubeAnswer => ({ kind: 'object', code, object: value });
+const object = (value: object, code = 200): KubeResponse => ({ kind: 'object', code, object: value });
 const methodNotAllowed = () =>
   new KubeError(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource');
 
@@ -84,7 +84,7 @@ function mustRead(store: KubeStore, { kind, namespace, name = '' }: Route): Kube
   return found;
 }
 
-function listOrWatch(store: KubeStore, { kind, namespace }: Route, query: URLSearchParams): KubeAnswer {
+function listOrWatch(store: KubeStore, { kind, namespace }: Route, query: URLSearchParams): KubeResponse {
   const text = (name: string) => query.get(name) ?? undefined;
   const [labelSelector, fieldSelector] = [text('labelSelector'), text('fieldSelector')];
   const selection = {
@@ -110,7 +110,7 @@ function listOrWatch(store: KubeStore, { kind, namespace }: Route, query: URLSea
   });
 }
 
-function patch(store: KubeStore, route: Route, request: KubeRequestParts): KubeAnswer {
+function patch(store: KubeStore, route: Route, request: KubeRequestParts): KubeResponse {
   const write = writeOf(route, request);
   const { kind, namespace, name = '' } = route;
   switch (request.contentType.split(';')[0]?.trim()) {
@@ -137,7 +137,7 @@ function replaced(
   route: Route,
   request: KubeRequestParts,
   change: (target: unknown, patch: unknown) => unknown,
-): KubeAnswer {
+): KubeResponse {
   if (request.url.searchParams.has('force'))
     throw invalid('force: Forbidden: may not be specified for non-apply patch');
   const next = change(mustRead(store, route), parseBody(request)) as KubeObject;

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { answerKube, type KubeAnswer } from './kube-answer.ts';
+import { handleKubeRequest, type KubeResponse } from './kube-answer.ts';
 import { KubeError, statusOf } from './objects/kube-status.ts';
 import type { KubeStore } from './objects/kube-store.ts';
 import { streamWatch } from './watching/kube-watch-stream.ts';
@@ -31,17 +31,17 @@ export async function serveKube(
   const tls = { cert: certPem, key: keyPem, ca: clientCaPem, requestCert: true, rejectUnauthorized: false };
   const server = createServer(tls, (request, response) => {
     void answer(request)
-      .catch((thrown: unknown): KubeAnswer => {
+      .catch((thrown: unknown): KubeResponse => {
         const error = thrown instanceof KubeError ? thrown : new KubeError(500, 'InternalError', String(thrown));
         return { kind: 'object', code: error.code, object: statusOf(error) };
       })
       .then((result) => write(result, response));
   });
 
-  async function answer(request: IncomingMessage): Promise<KubeAnswer> {
-    refuseStrangers(request);
+  async function answer(request: IncomingMessage): Promise<KubeResponse> {
+    authenticate(request);
     const body = await textOf(request);
-    return answerKube(store, {
+    return handleKubeRequest(store, {
       method: request.method ?? 'GET',
       url: new URL(request.url ?? '/', 'https://kube'),
       body,
@@ -51,7 +51,7 @@ export async function serveKube(
     });
   }
 
-  function write(result: KubeAnswer, response: ServerResponse): void {
+  function write(result: KubeResponse, response: ServerResponse): void {
     if (result.kind === 'watch') {
       const watch = streamWatch(store, result.of, result.options, response);
       watches.add(watch);
@@ -77,7 +77,7 @@ export async function serveKube(
   };
 }
 
-function refuseStrangers({ socket }: IncomingMessage): void {
+function authenticate({ socket }: IncomingMessage): void {
   if (!(socket instanceof TLSSocket) || !socket.authorized) throw new KubeError(401, 'Unauthorized', 'Unauthorized');
   const { O: organisation, CN: user } = socket.getPeerCertificate().subject;
   if ([organisation].flat().includes('system:masters')) return;

@@ -3,7 +3,7 @@ import type { Millis } from '../../core/values/millis.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
-import { stillOnAfter } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/still-on.ts';
 import type { Listener } from './cluster-kubernetes.ts';
 import { talosManifests } from './talos-manifests.ts';
 
@@ -14,7 +14,7 @@ import { talosManifests } from './talos-manifests.ts';
  */
 export async function runControlPlane(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
   const { clock, random, fabric } = node.host;
-  const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
+  const stillOn = (span: Millis) => sleepUnlessAborted(random.around(span), clock, signal);
   while (node.services.get('etcd')?.healthy !== true) if (!(await stillOn(pace.lookAgain))) return;
   const images = () => (node.config ?? config).staticPods;
   const all = (isReady: boolean) => Object.fromEntries(Object.keys(images()).map((name) => [name, isReady]));
@@ -37,15 +37,15 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
       store.apply(store.kind(apiVersion, kind), object, { manager: 'talos' });
   }
   let own: Listener | undefined;
-  let shared: Listener | undefined;
+  let vipListener: Listener | undefined;
   const close = async () => {
-    await Promise.all([own?.close(), shared?.close()]);
-    if (shared !== undefined) node.change({ heldVip: undefined });
+    await Promise.all([own?.close(), vipListener?.close()]);
+    if (vipListener !== undefined) node.change({ heldVip: undefined });
     own = undefined;
-    shared = undefined;
+    vipListener = undefined;
   };
   const running = { ...images() };
-  for (const [name, image] of Object.entries(running)) showPod(node, { name, image, isReady: true });
+  for (const [name, image] of Object.entries(running)) publishMirrorPod(node, { name, image, isReady: true });
   let serving = config;
   try {
     do {
@@ -59,19 +59,19 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
         const [name, image] = changed;
         if (name === 'kube-apiserver') await close();
         node.change({ staticPods: { ...all(true), [name]: false } });
-        showPod(node, { name, image, isReady: false });
+        publishMirrorPod(node, { name, image, isReady: false });
         if (!(await stillOn(pace.startControlPlane))) return;
         Object.assign(running, { [name]: image });
-        showPod(node, { name, image, isReady: true });
+        publishMirrorPod(node, { name, image, isReady: true });
       }
       if (plane.isDown) await close();
       else {
         const as = { names, version: tagOf(running['kube-apiserver']) };
         own ??= await plane.serve(serving, node.address, as);
-        shared ??= await plane.takeVip(serving, as);
-        if (shared !== undefined && node.heldVip === undefined && !node.isDeafOnVip)
+        vipListener ??= await plane.takeVip(serving, as);
+        if (vipListener !== undefined && node.heldVip === undefined && !node.isUnreachableOnVip)
           node.change({ heldVip: serving.vip });
-        if (node.isDeafOnVip) await shared?.deafen();
+        if (node.isUnreachableOnVip) await vipListener?.deafen();
       }
       const staticPods = all(!plane.isDown);
       if (JSON.stringify(node.staticPods) !== JSON.stringify(staticPods)) node.change({ staticPods });
@@ -81,7 +81,7 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
   }
 
   /** Publishes a static pod's mirror pod. A changed spec replaces the pod. */
-  function showPod({ hostname }: TalosNode, pod: { name: string; image: string; isReady: boolean }): void {
+  function publishMirrorPod({ hostname }: TalosNode, pod: { name: string; image: string; isReady: boolean }): void {
     const object = mirrorPod(hostname, pod);
     const kind = store.kind('v1', 'Pod');
     const { name, namespace } = object.metadata;

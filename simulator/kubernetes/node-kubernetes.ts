@@ -2,9 +2,9 @@ import { dig } from '../../cluster/kube/kube-object.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
-import { inSync } from '../time/machine-time.ts';
+import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
-import { stillOnAfter } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/still-on.ts';
 import type { KubernetesPlane } from './cluster-kubernetes.ts';
 import { isReady, nodeObject, withReadiness } from './node-object.ts';
 import { runPods } from './pods/run-pods.ts';
@@ -12,10 +12,10 @@ import { runPods } from './pods/run-pods.ts';
 /** Runs the kubelet: waits for the cluster endpoint, registers the Node and reports its readiness. */
 export async function runKubelet(node: TalosNode, config: NodeConfig, signal: AbortSignal): Promise<void> {
   const { clock, random, fabric } = node.host;
-  const stillOn = (span: Millis) => stillOnAfter(random.around(span), clock, signal);
+  const stillOn = (span: Millis) => sleepUnlessAborted(random.around(span), clock, signal);
   if (!node.host.time.isInSync) {
     node.setService('kubelet', 'Waiting', 'Waiting for time sync');
-    if (!(await inSync(node.host, signal))) return;
+    if (!(await waitUntilInSync(node.host, signal))) return;
   }
   node.setService('kubelet', 'Preparing', 'Running pre state', false);
   let plane = fabric.planeFor(config);
@@ -60,7 +60,7 @@ export async function runKubelet(node: TalosNode, config: NodeConfig, signal: Ab
       if (old !== undefined) store.put({ ...old, status }, 'kubelet');
       node.setService('kubelet', 'Running', 'Health check successful', true);
     }
-    if (!hasNetwork && isPodNetworkBrought(plane, node, config)) hasNetwork = await stillOn(pace.startPodNetwork);
+    if (!hasNetwork && isCniInstalled(plane, node, config)) hasNetwork = await stillOn(pace.startPodNetwork);
     const shown = live();
     // The kubelet registers a deleted Node again.
     if (shown === undefined) store.put(describe(), 'kubelet');
@@ -72,9 +72,9 @@ export async function runKubelet(node: TalosNode, config: NodeConfig, signal: Ab
 }
 
 /** Whether a CNI is installed. Talos deploys flannel itself; any other CNI comes from Flux. */
-function isPodNetworkBrought({ store }: KubernetesPlane, node: TalosNode, config: NodeConfig): boolean {
+function isCniInstalled({ store }: KubernetesPlane, node: TalosNode, config: NodeConfig): boolean {
   if (config.cluster.cni === 'flannel') return true;
-  if (!node.host.fluxBringsPodNetwork) return false;
+  if (!node.host.fluxInstallsCni) return false;
   const cilium = store.find('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'cilium', 'flux-system');
   const applied = store.all('kustomize.toolkit.fluxcd.io/v1', 'Kustomization');
   return [...applied, ...(cilium === undefined ? [] : [cilium])].some(isReady);

@@ -1,13 +1,13 @@
 import { dig, digText } from '../../cluster/kube/kube-object.ts';
 import { isReady } from '../kubernetes/node-object.ts';
 import type { KubeStore } from '../kubernetes/objects/kube-store.ts';
-import type { ServiceAnswer } from '../kubernetes/pods/workloads.ts';
-import { obeyed, recorded, said } from './linstor-words.ts';
+import type { ServiceResponse } from '../kubernetes/pods/workloads.ts';
+import { okResponse, recordedResponse, successResponse } from './linstor-words.ts';
 import { freeDisks, type RackMachine, SimPools } from './sim-pools.ts';
 import { SimVolumes } from './sim-volumes.ts';
 
 /** Receives the request body and the value of each `*` in the path. Returning `undefined` means success. */
-type Route = (body: unknown, ...names: string[]) => ServiceAnswer | undefined;
+type Route = (body: unknown, ...names: string[]) => ServiceResponse | undefined;
 
 /**
  * A LINSTOR controller with a satellite on each node of a simulated rack. Responses follow recordings of a real one
@@ -23,21 +23,21 @@ export class SimLinstor {
   readonly #connections: object[] = [];
 
   readonly #routes: Readonly<Record<string, Route>> = {
-    'GET controller/version': () => recorded('version'),
-    'GET nodes': () => said(this.#satellites()),
-    'GET view/storage-pools': () => said(this.pools.view()),
-    'GET view/resources': () => said(this.volumes.view((one) => this.#isOnline(one))),
-    'GET view/snapshots': () => said(this.snapshots),
+    'GET controller/version': () => recordedResponse('version'),
+    'GET nodes': () => okResponse(this.#satellites()),
+    'GET view/storage-pools': () => okResponse(this.pools.view()),
+    'GET view/resources': () => okResponse(this.volumes.view((one) => this.#isOnline(one))),
+    'GET view/snapshots': () => okResponse(this.snapshots),
     'GET resource-definitions': () =>
-      said([...this.volumes.ordered.keys()].map((name) => ({ name, resource_group_name: `sc-${name}` }))),
+      okResponse([...this.volumes.ordered.keys()].map((name) => ({ name, resource_group_name: `sc-${name}` }))),
     'GET resource-groups': () =>
-      said(
+      okResponse(
         [...this.volumes.ordered].map(([name, { count }]) => ({
           name: `sc-${name}`,
           select_filter: { place_count: count },
         })),
       ),
-    'GET node-connections': () => said(this.#connections),
+    'GET node-connections': () => okResponse(this.#connections),
     'GET physical-storage/*': (_, node) => freeDisks(this.#machine(node)),
     'POST physical-storage/*': (body, node) => this.pools.make(this.#machine(node), body),
     'POST nodes/*/storage-pools': (body, node) => this.pools.adopt(this.#machine(node), body),
@@ -46,7 +46,7 @@ export class SimLinstor {
     'PUT node-connections/*/*': (body, one, other) =>
       void this.#connections.push({ node_a: one, node_b: other, props: dig(body, 'override_props') }),
     'PUT nodes/*/evacuate': (_, node) =>
-      this.volumes.evacuate(node, this.pools.nodes()) ? obeyed : recorded('node-evacuate-again'),
+      this.volumes.evacuate(node, this.pools.nodes()) ? successResponse : recordedResponse('node-evacuate-again'),
     'DELETE nodes/*/lost': (_, node) => this.#lose(node),
     'POST resource-definitions/*/resources': (body, volume) =>
       this.volumes.fill(volume, digText((body as unknown[])[0], 'resource', 'node_name') ?? ''),
@@ -62,12 +62,12 @@ export class SimLinstor {
     this.#store = store;
   }
 
-  answer(method: string, path: string, body: string): ServiceAnswer | undefined {
+  answer(method: string, path: string, body: string): ServiceResponse | undefined {
     for (const [pattern, route] of Object.entries(this.#routes)) {
       const names = new RegExp(`^${pattern.replace(' ', ' v1/').replaceAll('*', '([^/]+)')}$`)
         .exec(`${method} ${path}`)
         ?.slice(1);
-      if (names !== undefined) return route(JSON.parse(body || '{}'), ...names) ?? obeyed;
+      if (names !== undefined) return route(JSON.parse(body || '{}'), ...names) ?? successResponse;
     }
     return undefined;
   }
@@ -96,16 +96,16 @@ export class SimLinstor {
     }));
   }
 
-  #lose(name: string): ServiceAnswer {
-    if (this.#isOnline(name)) return recorded('node-lost-while-online');
+  #lose(name: string): ServiceResponse {
+    if (this.#isOnline(name)) return recordedResponse('node-lost-while-online');
     this.pools.forget(name);
     this.volumes.forget(name);
-    return recorded('node-lost-offline');
+    return recordedResponse('node-lost-offline');
   }
 
-  #forgetPool(node: string, pool: string): ServiceAnswer {
-    if (this.volumes.uses(node, pool)) return recorded('storage-pool-delete-in-use', node);
+  #forgetPool(node: string, pool: string): ServiceResponse {
+    if (this.volumes.uses(node, pool)) return recordedResponse('storage-pool-delete-in-use', node);
     this.pools.forget(node, pool);
-    return obeyed;
+    return successResponse;
   }
 }

@@ -1,7 +1,7 @@
 import { digList, digText } from '../../cluster/kube/kube-object.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
-import type { ServiceAnswer } from '../kubernetes/pods/workloads.ts';
-import { obeyed, recorded, refused, said } from './linstor-words.ts';
+import type { ServiceResponse } from '../kubernetes/pods/workloads.ts';
+import { errorResponse, okResponse, recordedResponse, successResponse } from './linstor-words.ts';
 
 export interface RackMachine {
   readonly name: string;
@@ -28,30 +28,30 @@ export class SimPools {
     return [...new Set(this.#all.filter(({ name }) => name === (pool ?? name)).map(({ machine }) => machine.name))];
   }
 
-  make(machine: RackMachine, body: unknown): ServiceAnswer {
+  make(machine: RackMachine, body: unknown): ServiceResponse {
     const [kind = '', asked = ''] = [digText(body, 'provider_kind'), digText(body, 'pool_name')];
     const name = digText(body, 'with_storage_pool', 'name') ?? '';
     const paths = digList(body, 'device_paths');
     const taken = machine.disks.filter(({ hardware }) => paths.includes(hardware.path));
-    if (this.nodes(name).includes(machine.name)) return recorded('physical-create-again', machine.name);
+    if (this.nodes(name).includes(machine.name)) return recordedResponse('physical-create-again', machine.name);
     // LINSTOR force-creates ZFS pools, even on used disks.
     if (kind !== 'ZFS' && taken.some(({ signatures }) => signatures.length > 0))
-      return recorded('physical-create-on-used-disk', machine.name);
+      return recordedResponse('physical-create-on-used-disk', machine.name);
     const isThin = kind === 'LVM_THIN';
     for (const disk of taken)
       if (kind === 'ZFS') disk.joinZpool(asked, paths.includes('mirror'));
       else disk.joinGroup(isThin ? `linstor_${asked}` : asked, { thinPool: isThin ? asked : undefined });
     this.#all = [...this.#all, { machine, name, kind, backing: isThin ? `linstor_${asked}/${asked}` : asked }];
-    return recorded('physical-create-n1', machine.name);
+    return recordedResponse('physical-create-n1', machine.name);
   }
 
-  adopt(machine: RackMachine, body: unknown): ServiceAnswer {
+  adopt(machine: RackMachine, body: unknown): ServiceResponse {
     const text = (...path: string[]) => digText(body, ...path) ?? '';
     const backing = text('props', 'StorDriver/StorPoolName');
     if (!machine.disks.some(({ group, layout }) => `${group}/${layout.thinPool}` === backing))
-      return refused(`${backing} not found`);
+      return errorResponse(`${backing} not found`);
     this.#all = [...this.#all, { machine, name: text('storage_pool_name'), kind: text('provider_kind'), backing }];
-    return obeyed;
+    return successResponse;
   }
 
   forget(node: string, pool?: string): void {
@@ -74,8 +74,8 @@ export class SimPools {
   }
 }
 
-export const freeDisks = ({ disks }: RackMachine): ServiceAnswer =>
-  said(
+export const freeDisks = ({ disks }: RackMachine): ServiceResponse =>
+  okResponse(
     disks
       .filter(({ signatures, hardware }) => signatures.length === 0 && hardware.sizeBytes > leastBytes)
       .map(({ hardware }) => ({

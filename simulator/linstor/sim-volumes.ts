@@ -1,5 +1,5 @@
 /** Number of polls for which a new replica is reported as syncing. */
-const looksToFill = 4;
+const pollsToSync = 4;
 
 /**
  * Replica placement of the simulated volumes. Evacuation follows the LINSTOR user guide, because no successful one was
@@ -63,8 +63,8 @@ export class SimVolumes {
 
   /** The response to `/v1/view/resources`. Replicas on an offline node have no state. */
   view(isOnline: (node: string) => boolean): object[] {
-    for (const move of this.#filling) if (++move.looks > looksToFill) this.forget(move.from, move.volume);
-    this.#filling = this.#filling.filter(({ looks }) => looks <= looksToFill);
+    for (const move of this.#filling) if (++move.looks > pollsToSync) this.forget(move.from, move.volume);
+    this.#filling = this.#filling.filter(({ looks }) => looks <= pollsToSync);
     return [...this.copies].flatMap(([name, nodes]) =>
       nodes.map((node) => {
         const peers = (value: object) =>

@@ -13,9 +13,9 @@ export async function downloadByHttp(options: {
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }): Promise<number | undefined> {
-  const promised = await ask('HEAD', options);
+  const promised = await sendRequest('HEAD', options);
   if (promised === undefined || promised.sizeBytes === 0) return undefined;
-  const file = await ask('GET', options);
+  const file = await sendRequest('GET', options);
   return file?.received === promised.sizeBytes && file.sizeBytes === promised.sizeBytes ? file.received : undefined;
 }
 
@@ -24,13 +24,13 @@ interface Answer {
   readonly received: number;
 }
 
-async function ask(
+async function sendRequest(
   method: 'HEAD' | 'GET',
   { url, localAddress, clock, signal }: Parameters<typeof downloadByHttp>[0],
 ): Promise<Answer | undefined> {
   const { hostname } = new URL(url);
   const life = new AbortController();
-  const idle = new Idle(clock, AbortSignal.any([signal, life.signal]));
+  const idle = new IdleTimeout(clock, AbortSignal.any([signal, life.signal]));
   try {
     const call = request(url, {
       method,
@@ -40,7 +40,7 @@ async function ask(
       signal,
     });
     idle.watch(call);
-    const reply = await answerTo(call);
+    const reply = await responseTo(call);
     const sizeBytes = Number(reply.headers['content-length']);
     const isSound =
       reply.statusCode === 200 && reply.headers['content-type'] === 'application/efi' && Number.isInteger(sizeBytes);
@@ -62,7 +62,7 @@ async function ask(
   }
 }
 
-function answerTo(call: ClientRequest): Promise<IncomingMessage> {
+function responseTo(call: ClientRequest): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     call.on('response', resolve);
     call.on('error', reject);
@@ -71,7 +71,7 @@ function answerTo(call: ClientRequest): Promise<IncomingMessage> {
 }
 
 /** Aborts a request that makes no progress within the HTTP timeout. */
-class Idle {
+class IdleTimeout {
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   #moved = 0;

@@ -33,69 +33,70 @@ interface Outcome {
 /** Runs one read request until the last block, or until the OACK for a size probe. */
 async function transfer(
   { lan, localAddress, clock, server, file, signal }: Parameters<typeof downloadByTftp>[0],
-  wishes: Readonly<Record<string, string>>,
+  requestedOptions: Readonly<Record<string, string>>,
 ): Promise<Outcome | undefined> {
-  const mail = new Inbox<{ bytes: Buffer; from: Endpoint }>(clock, signal);
+  const inbox = new Inbox<{ bytes: Buffer; from: Endpoint }>(clock, signal);
   const socket = await lan.openSocket({ address: localAddress, port: 0 }, (bytes, from) =>
-    mail.put({ bytes: Buffer.from(bytes), from }),
+    inbox.put({ bytes: Buffer.from(bytes), from }),
   );
   try {
-    const ask = request(file, wishes);
+    const ask = request(file, requestedOptions);
     let peer: Endpoint | undefined;
     let granted = { blksize: 512, windowsize: 1 };
     let next = 1;
     let received = 0;
     let inWindow = 0;
-    let silences = 0;
+    let timeouts = 0;
     let last = () => socket.send(ask, { address: server, port: 69 });
     last();
     while (!signal.aborted) {
-      const letter = await mail.take(pace.tftpTimeout);
-      if (letter === undefined) {
-        if (++silences >= pace.tftpTries) return undefined;
+      const datagram = await inbox.take(pace.tftpTimeout);
+      if (datagram === undefined) {
+        if (++timeouts >= pace.tftpTries) return undefined;
         inWindow = 0;
         last();
         continue;
       }
-      if (letter.from.address !== server || letter.bytes.length < 4) continue;
-      peer ??= letter.from;
-      if (letter.from.port !== peer.port) {
-        socket.send(errorPacket(5, 'unknown transfer ID'), letter.from);
+      if (datagram.from.address !== server || datagram.bytes.length < 4) continue;
+      peer ??= datagram.from;
+      if (datagram.from.port !== peer.port) {
+        socket.send(errorPacket(5, 'unknown transfer ID'), datagram.from);
         continue;
       }
       const to = peer;
-      const kind = letter.bytes.readUInt16BE(0);
+      const kind = datagram.bytes.readUInt16BE(0);
       if (kind === op.error) return undefined;
       if (kind === op.oack && next === 1) {
-        const answer = parseOack(letter.bytes);
+        const answer = parseOack(datagram.bytes);
         // EDK2 aborts if the OACK has an option that it did not request, or a larger value.
         const isSound = Object.entries(answer).every(
-          ([name, value]) => name in wishes && (name === 'tsize' || Number(value) <= Number(wishes[name])),
+          ([name, value]) =>
+            name in requestedOptions && (name === 'tsize' || Number(value) <= Number(requestedOptions[name])),
         );
         if (!isSound) {
           socket.send(errorPacket(8, 'option negotiation failed'), to);
           return undefined;
         }
-        if ('tsize' in wishes) {
+        if ('tsize' in requestedOptions) {
           socket.send(errorPacket(8, 'user aborted the transfer'), to);
           return { received: 0, announced: Number(answer['tsize']) };
         }
         granted = { blksize: Number(answer['blksize'] ?? 512), windowsize: Number(answer['windowsize'] ?? 1) };
-        silences = 0;
+        timeouts = 0;
         last = () => sendAck(socket, 0, to);
         last();
       } else if (kind === op.data) {
-        if ('tsize' in wishes) return undefined;
-        if (letter.bytes.readUInt16BE(2) !== next % 65536) {
+        if ('tsize' in requestedOptions) return undefined;
+        if (datagram.bytes.readUInt16BE(2) !== next % 65536) {
           // EDK2 (Mtftp4RrqHandleData) acknowledges its last in-order block, both for a duplicate and after a gap.
           inWindow = 0;
           sendAck(socket, (next - 1) % 65536, to);
           continue;
         }
         const block = next++ % 65536;
-        const length = letter.bytes.length - 4;
+        const length = datagram.bytes.length - 4;
         received += length;
-        silences = 0;
+        timeouts = 0;
         last = () => sendAck(socket, block, to);
         const isLast = length < granted.blksize;
         if (++inWindow === granted.windowsize || isLast) {
@@ -111,8 +112,8 @@ async function transfer(
   }
 }
 
-function request(file: string, wishes: Readonly<Record<string, string>>): Uint8Array {
-  const words = [file, 'octet', ...Object.entries(wishes).flat()];
+function request(file: string, requestedOptions: Readonly<Record<string, string>>): Uint8Array {
+  const words = [file, 'octet', ...Object.entries(requestedOptions).flat()];
   return Buffer.concat([Buffer.from([0, op.rrq]), ...words.map((word) => Buffer.from(`${word}\0`))]);
 }
 

@@ -2,8 +2,8 @@ import type { Clock } from '../../core/ports.ts';
 import { type Millis, millis } from '../../core/values/millis.ts';
 
 /** Queues the datagrams received on a socket so that they can be awaited. */
-export class Inbox<Letter> {
-  readonly #letters: Letter[] = [];
+export class Inbox<Datagram> {
+  readonly #letters: Datagram[] = [];
   readonly #clock: Clock;
   readonly #signal: AbortSignal;
   #bell: AbortController | undefined;
@@ -14,8 +14,8 @@ export class Inbox<Letter> {
     this.#signal = signal;
   }
 
-  put(letter: Letter): void {
-    this.#letters.push(letter);
+  put(datagram: Datagram): void {
+    this.#letters.push(datagram);
     this.#bell?.abort();
   }
 
@@ -25,7 +25,7 @@ export class Inbox<Letter> {
   }
 
   /** The next datagram; `undefined` if none arrives within the span. */
-  async take(span: Millis): Promise<Letter | undefined> {
+  async take(span: Millis): Promise<Datagram | undefined> {
     if (this.#letters.length === 0 && !this.#signal.aborted) {
       this.#bell = new AbortController();
       await this.#clock.sleep(span, AbortSignal.any([this.#signal, this.#bell.signal]));
@@ -37,14 +37,14 @@ export class Inbox<Letter> {
   }
 
   /** Collects datagrams until the span ends or one matches `isWanted`, which is then the last. */
-  async collect(span: Millis, isWanted: (letter: Letter) => boolean): Promise<Letter[]> {
+  async collect(span: Millis, isWanted: (datagram: Datagram) => boolean): Promise<Datagram[]> {
     const until = this.#clock.monotonic() + span;
-    const collected: Letter[] = [];
+    const collected: Datagram[] = [];
     for (let rest = span; rest > 0; rest = millis(until - this.#clock.monotonic())) {
-      const letter = await this.take(rest);
-      if (letter === undefined) break;
-      collected.push(letter);
-      if (isWanted(letter)) break;
+      const datagram = await this.take(rest);
+      if (datagram === undefined) break;
+      collected.push(datagram);
+      if (isWanted(datagram)) break;
     }
     return collected;
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { type DhcpMessage, type DhcpOption, ipv4Bytes } from './dhcp-wire.ts';
-import { judgeOffer } from './judge-offer.ts';
+import { evaluateOffer } from './judge-offer.ts';
 
 const mac = parseMac('52:54:00:98:00:01')!;
 const option = {
@@ -18,7 +18,7 @@ const judge = (
   options: DhcpOption[],
   more: Partial<DhcpMessage> & { transport?: 'http' | 'tftp'; sizeBytes?: number } = {},
 ) =>
-  judgeOffer(
+  evaluateOffer(
     {
       op: 2,
       hops: 0,
@@ -38,7 +38,7 @@ const judge = (
   );
 
 /** Cases measured with OVMF (docs/firmware.md). */
-describe('judgeOffer', () => {
+describe('evaluateOffer', () => {
   const { type, server, pxe, http, skip, file, url } = option;
 
   it('uses the boot file of a proxy offer with the skip-discovery bit', () => {

@@ -16,7 +16,7 @@ type BootOffer =
   /** PXE-E21: a boot menu was announced but not sent. */
   | { readonly kind: 'cancelled' };
 
-interface Asked {
+interface OfferContext {
   readonly xid: number;
   readonly mac: string;
   readonly sizeBytes: number;
@@ -31,24 +31,28 @@ const maxPacketBytes = 1472;
  * identifier is dropped, one without the right vendor class is not a boot offer, and the vendor options decide whether
  * port 4011 is queried. `expected` is the message type: 2 for an OFFER, 5 for an ACK.
  */
-export function judgeOffer(reply: DhcpMessage, asked: Asked, transport: FirmwareScenario['transport']): Offer {
+export function evaluateOffer(
+  reply: DhcpMessage,
+  context: OfferContext,
+  transport: FirmwareScenario['transport'],
+): Offer {
   if (reply.op !== 2) return ignored('it is not a reply');
-  if (reply.xid !== asked.xid || reply.mac !== asked.mac) return ignored('it is for another client');
-  if (asked.sizeBytes > maxPacketBytes) return ignored(`it is longer than ${maxPacketBytes} bytes`);
-  if (optionOf(reply, 53)?.[0] !== asked.expected) return ignored('option 53 is missing or of another type');
+  if (reply.xid !== context.xid || reply.mac !== context.mac) return ignored('it is for another client');
+  if (context.sizeBytes > maxPacketBytes) return ignored(`it is longer than ${maxPacketBytes} bytes`);
+  if (optionOf(reply, 53)?.[0] !== context.expected) return ignored('option 53 is missing or of another type');
   const serverId = optionOf(reply, 54);
   if (serverId?.length !== 4 || serverId.every((octet) => octet === 0)) return ignored('option 54 is missing');
   const server = ipv4Text(serverId);
-  const boot = judgeBoot(reply, server, asked, transport);
+  const boot = evaluateBootOffer(reply, server, context, transport);
   if (reply.yiaddr === '0.0.0.0') return boot;
   const { yiaddr: address } = reply;
   return { kind: 'address', address, server, ...(boot.kind === 'ignored' ? {} : { boot }) };
 }
 
-function judgeBoot(
+function evaluateBootOffer(
   reply: DhcpMessage,
   server: string,
-  { expected }: Asked,
+  { expected }: OfferContext,
   transport: FirmwareScenario['transport'],
 ): BootOffer | (Offer & { readonly kind: 'ignored' }) {
   const vendorClass = textOf(optionOf(reply, 60) ?? new Uint8Array());

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../core/ports.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
-import type { BootServerPlace, LanScenario } from '../scenario.ts';
+import type { BootServerAddress, LanScenario } from '../scenario.ts';
 import { type DhcpMessage, ipv4Bytes, ipv4Text, optionOf, readDhcp, writeDhcp } from './dhcp-wire.ts';
 import { openUdpSocket, type SimSocket } from './sim-socket.ts';
 
@@ -19,11 +19,11 @@ export interface LanSocket {
   close(): Promise<void>;
 }
 
-export interface LanPlace {
+export interface LanPortOptions {
   readonly mac: MacAddress;
   readonly leasedAddress: string;
   readonly lan: LanScenario;
-  readonly bootServer: BootServerPlace;
+  readonly bootServer: BootServerAddress;
   /** Whether the current datagram is dropped. */
   loses(): boolean;
   onDhcp(message: DhcpMessage, sizeBytes: number): void;
@@ -41,7 +41,7 @@ const relaySourcePort = Uint8Array.of(19, 0);
  * machine's address. Port 67 needs privileges, so it uses another source port and announces that with the RFC 8357
  * sub-option. Replies that a relay agent would not forward are dropped.
  */
-export async function plugIn(place: LanPlace): Promise<LanPort> {
+export async function connectToLan(place: LanPortOptions): Promise<LanPort> {
   const { bootServer, leasedAddress } = place;
   const open = new Set<SimSocket>();
   const bind = async (at: Endpoint, onMessage: (bytes: Uint8Array, from: Endpoint) => void) => {
@@ -93,7 +93,7 @@ export async function plugIn(place: LanPlace): Promise<LanPort> {
 }
 
 /** The reply of the LAN's own DHCP server: an address for every client, without boot options. */
-function leaseFor(asked: DhcpMessage, place: LanPlace): DhcpMessage | undefined {
+function leaseFor(asked: DhcpMessage, place: LanPortOptions): DhcpMessage | undefined {
   if (place.lan.givesAddresses === false) return undefined;
   const type = optionOf(asked, 53)?.[0];
   const chosen = optionOf(asked, 54);

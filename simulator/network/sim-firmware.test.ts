@@ -5,7 +5,7 @@ import { parseMac } from '../../core/values/mac-address.ts';
 import { seededRandom } from '../seeded-random.ts';
 import { scaledClock } from '../time/scaled-clock.ts';
 import { type DhcpMessage, type DhcpOption, ipv4Bytes, optionOf, readDhcp, textOf, writeDhcp } from './dhcp-wire.ts';
-import { plugIn } from './lan-relay.ts';
+import { connectToLan } from './lan-relay.ts';
 import { bootFromNetwork } from './sim-firmware.ts';
 import { openUdpSocket, type SimSocket } from './sim-socket.ts';
 
@@ -53,11 +53,11 @@ const boot = async (ports: { dhcpPort: number; proxyDhcpPort?: number; tftpPort?
       faults: [],
     },
     clock,
-    patientClock: clock,
+    timeoutClock: clock,
     random,
     signal: new AbortController().signal,
     plug: (onDhcp) =>
-      plugIn({
+      connectToLan({
         mac,
         leasedAddress,
         lan: { dhcpServer: '127.95.0.2', prefixLength: 16 },

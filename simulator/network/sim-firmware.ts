@@ -3,19 +3,19 @@ import { millis } from '../../core/values/millis.ts';
 import type { MachineScenario } from '../scenario.ts';
 import type { SeededRandom } from '../seeded-random.ts';
 import { pace } from '../time/pace.ts';
-import { stillOnAfter } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/still-on.ts';
 import { type DhcpMessage, type DhcpOption, ipv4Bytes, readDhcp, writeDhcp } from './dhcp-wire.ts';
 import { downloadByHttp } from './firmware-http.ts';
 import { downloadByTftp } from './firmware-tftp.ts';
 import { Inbox } from './inbox.ts';
-import { judgeOffer, type Offer } from './judge-offer.ts';
+import { evaluateOffer, type Offer } from './judge-offer.ts';
 import type { LanPort } from './lan-relay.ts';
 
-export interface FirmwareWorld {
+export interface FirmwareDeps {
   readonly machine: MachineScenario;
   readonly clock: Clock;
   /** Clock for timeouts on the boot server, which does not run at the simulation's speed. */
-  readonly patientClock: Clock;
+  readonly timeoutClock: Clock;
   readonly random: SeededRandom;
   readonly signal: AbortSignal;
   /** Connects to the LAN; DHCP replies go to the callback. */
@@ -31,25 +31,26 @@ interface Reply {
  * Runs one UEFI network boot: DISCOVER until a boot file is offered, REQUEST the address, download the file. Returns
  * false if the firmware falls through to its next boot option, the local disk.
  */
-export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
-  const { clock, patientClock, signal, machine } = world;
-  const replies = new Inbox<Reply>(patientClock, signal);
+export async function bootFromNetwork(world: FirmwareDeps): Promise<boolean> {
+  const { clock, timeoutClock, signal, machine } = world;
+  const replies = new Inbox<Reply>(timeoutClock, signal);
   const lan = await world.plug((message, sizeBytes) => replies.put({ message, sizeBytes }));
 
   try {
     const chosen = await discover();
     if (chosen === undefined || !(await requestAddress(chosen.address, chosen.server))) return false;
     const { address: localAddress } = chosen;
-    const boot = chosen.boot.kind === 'ask-4011' ? await askBootServer(localAddress, chosen.boot.server) : chosen.boot;
+    const boot =
+      chosen.boot.kind === 'ask-4011' ? await queryBootServer(localAddress, chosen.boot.server) : chosen.boot;
     if (boot?.kind === 'url') {
-      return (await downloadByHttp({ url: boot.url, localAddress, clock: patientClock, signal })) !== undefined;
+      return (await downloadByHttp({ url: boot.url, localAddress, clock: timeoutClock, signal })) !== undefined;
     }
     if (boot?.kind !== 'file') return false;
     return (
       (await downloadByTftp({
         lan,
         localAddress,
-        clock: patientClock,
+        clock: timeoutClock,
         server: boot.server,
         file: boot.file,
         signal,
@@ -63,9 +64,9 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
     for (const wait of pace.discoverBackoff) {
       const begun = clock.monotonic();
       const xid = newXid();
-      lan.broadcast(ask(xid, 1, []));
+      lan.broadcast(buildRequest(xid, 1, []));
       const heard = await replies.collect(pace.offerWindow, () => false);
-      const offers = heard.map((reply) => judge(reply, xid, 2));
+      const offers = heard.map((reply) => evaluate(reply, xid, 2));
       const lease = offers.find((offer) => offer.kind === 'address');
       const boot =
         offers.find((offer) => offer.kind === 'file' || offer.kind === 'url') ??
@@ -74,7 +75,7 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
       if (boot?.kind === 'cancelled') return undefined;
       if (lease !== undefined && boot !== undefined) return { address: lease.address, server: lease.server, boot };
       const rest = millis(Math.max(0, begun + wait - clock.monotonic()));
-      if (!(await stillOnAfter(rest, clock, signal))) return undefined;
+      if (!(await sleepUnlessAborted(rest, clock, signal))) return undefined;
     }
     return undefined;
   }
@@ -83,13 +84,13 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
     const xid = newXid();
     for (const wait of pace.requestBackoff) {
       lan.broadcast(
-        ask(xid, 3, [
+        buildRequest(xid, 3, [
           [50, ipv4Bytes(address)],
           [54, ipv4Bytes(server)],
         ]),
       );
       const isAck = (reply: Reply) => {
-        const judged = judge(reply, xid, 5);
+        const judged = evaluate(reply, xid, 5);
         return judged.kind === 'address' && judged.server === server;
       };
       if ((await replies.collect(wait, isAck)).some(isAck)) return true;
@@ -98,7 +99,7 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
   }
 
   /** Two-step boot of PXE 2.1: sends a REQUEST to the boot server's port 4011, from port 4011 as EDK2 does. */
-  async function askBootServer(address: string, server: string): Promise<Offer | undefined> {
+  async function queryBootServer(address: string, server: string): Promise<Offer | undefined> {
     const socket = await lan.openSocket({ address, port: 4011 }, (bytes) => {
       const message = readDhcp(bytes);
       if (message !== undefined) replies.put({ message, sizeBytes: bytes.length });
@@ -106,10 +107,10 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
     try {
       const xid = newXid();
       for (const wait of pace.requestBackoff) {
-        socket.send(writeDhcp({ ...ask(xid, 3, []), ciaddr: address }), { address: server, port: 4011 });
-        const isFile = (reply: Reply) => judge(reply, xid, 5).kind === 'file';
+        socket.send(writeDhcp({ ...buildRequest(xid, 3, []), ciaddr: address }), { address: server, port: 4011 });
+        const isFile = (reply: Reply) => evaluate(reply, xid, 5).kind === 'file';
         const found = (await replies.collect(wait, isFile)).find(isFile);
-        if (found !== undefined) return judge(found, xid, 5);
+        if (found !== undefined) return evaluate(found, xid, 5);
       }
       return undefined;
     } finally {
@@ -121,11 +122,11 @@ export async function bootFromNetwork(world: FirmwareWorld): Promise<boolean> {
     return new DataView(world.random.bytes(4).buffer).getUint32(0);
   }
 
-  function judge({ message, sizeBytes }: Reply, xid: number, expected: 2 | 5): Offer {
-    return judgeOffer(message, { xid, mac: machine.mac, sizeBytes, expected }, machine.firmware.transport);
+  function evaluate({ message, sizeBytes }: Reply, xid: number, expected: 2 | 5): Offer {
+    return evaluateOffer(message, { xid, mac: machine.mac, sizeBytes, expected }, machine.firmware.transport);
   }
 
-  function ask(xid: number, type: number, more: readonly DhcpOption[]): DhcpMessage {
+  function buildRequest(xid: number, type: number, more: readonly DhcpOption[]): DhcpMessage {
     return {
       op: 1,
       hops: 0,

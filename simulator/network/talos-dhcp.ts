@@ -2,15 +2,15 @@ import { type Millis, millis } from '../../core/values/millis.ts';
 import { pace } from '../time/pace.ts';
 import { type DhcpMessage, type DhcpOption, ipv4Bytes, optionOf } from './dhcp-wire.ts';
 import { Inbox } from './inbox.ts';
-import type { FirmwareWorld } from './sim-firmware.ts';
+import type { FirmwareDeps } from './sim-firmware.ts';
 
 /**
  * The Talos DHCP client, which uses no PXE options. Retries until it has a lease and returns the address, or
  * `undefined` if the signal aborts.
  */
-export async function leaseAddress(world: FirmwareWorld): Promise<string | undefined> {
-  const { patientClock, machine, random, signal } = world;
-  const replies = new Inbox<DhcpMessage>(patientClock, signal);
+export async function leaseAddress(world: FirmwareDeps): Promise<string | undefined> {
+  const { timeoutClock, machine, random, signal } = world;
+  const replies = new Inbox<DhcpMessage>(timeoutClock, signal);
   const lan = await world.plug((message) => replies.put(message));
   const ask = async (xid: number, type: number, expected: number, more: readonly DhcpOption[]) => {
     const isAnswer = (reply: DhcpMessage) => isLease(reply, xid, expected);

@@ -6,7 +6,7 @@ export const spareTimeServer = '192.0.2.123';
 const etcdOf = ({ host, systemDisk }: TalosNode) => host.fabric.etcd.byId(systemDisk?.install?.etcd?.clusterId ?? 0n);
 
 /** Failures that can be injected into a running machine. The last four take effect at its next boot. */
-export const ailments = {
+export const injectedFailures = {
   'etcd-corrupt': (node) => void etcdOf(node)?.alarms.push({ memberId: node.etcdMemberId ?? 0n, alarm: 'CORRUPT' }),
   'slow-while-leading'(node) {
     if (etcdOf(node)?.leader?.id !== node.etcdMemberId) return;
@@ -17,10 +17,10 @@ export const ailments = {
   },
   'keeps-vip': (node) => node.change({ heldVip: node.config?.vip }),
   'deaf-on-vip'(node) {
-    node.isDeafOnVip = node.heldVip !== undefined;
+    node.isUnreachableOnVip = node.heldVip !== undefined;
   },
   'hides-vip'(node) {
-    node.isDeafOnVip = node.heldVip !== undefined;
+    node.isUnreachableOnVip = node.heldVip !== undefined;
     node.change({ heldVip: undefined });
   },
   'etcd-cut-off'(node) {
@@ -42,4 +42,4 @@ export const ailments = {
   },
 } satisfies Record<string, (node: TalosNode) => void>;
 
-export type SimAilment = keyof typeof ailments;
+export type InjectedFailure = keyof typeof injectedFailures;

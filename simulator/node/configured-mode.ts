@@ -8,9 +8,9 @@ import { runEtcd } from '../etcd/etcd-service.ts';
 import { runControlPlane } from '../kubernetes/node-control-plane.ts';
 import { isReadyInKubernetes, runKubelet } from '../kubernetes/node-kubernetes.ts';
 import { networkOf } from '../network/node-network.ts';
-import { inSync } from '../time/machine-time.ts';
+import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
-import { aborted, stillOnAfter } from '../time/still-on.ts';
+import { aborted, sleepUnlessAborted } from '../time/still-on.ts';
 import type { BootEnd } from './talos-host.ts';
 import type { TalosNode } from './talos-node.ts';
 
@@ -32,24 +32,24 @@ export async function runConfigured(node: TalosNode, config: NodeConfig, power: 
   for (const id of ['machined', 'udevd', 'containerd', 'cri', 'syslogd', 'auditd']) {
     node.setService(id, 'Running', 'Health check successful', true);
   }
-  const life = [
+  const services = [
     runApi(node, config, signal),
     runKubelet(node, config, signal),
-    followStatus(node, config, boot, signal),
+    updateMachineStatus(node, config, boot, signal),
   ];
-  if (isControlPlane) life.push(runEtcd(node, signal), runControlPlane(node, config, signal));
+  if (isControlPlane) services.push(runEtcd(node, signal), runControlPlane(node, config, signal));
   const action = await Promise.race([node.action, aborted(power)]);
   if (action === undefined) {
-    await Promise.all(life);
+    await Promise.all(services);
     return 'off';
   }
   if (isControlPlane) host.fabric.noteDeparture(node.hostname, node.etcdMemberId);
   const isPrepared = await prepare(node, action, power);
   stop.abort();
-  await Promise.all(life);
+  await Promise.all(services);
   if (power.aborted) return 'off';
   if (isPrepared) action.finish?.();
-  if (!(await stillOnAfter(random.around(pace.shutdown), clock, power))) return 'off';
+  if (!(await sleepUnlessAborted(random.around(pace.shutdown), clock, power))) return 'off';
   return isPrepared ? action.end : 'kexec';
 }
 
@@ -81,7 +81,7 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
   const { clock, random, fabric } = node.host;
   let trustdDown: (() => void) | undefined;
   const startTrustd = async () => {
-    if (!(await inSync(node.host, signal))) return;
+    if (!(await waitUntilInSync(node.host, signal))) return;
     trustdDown = fabric.trustdUp(() => node.config ?? config, clock);
     node.setService('trustd', 'Running', 'Health check successful', true);
   };
@@ -96,7 +96,7 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
       });
     let listener = await listen();
     while (listener === undefined) {
-      if (!(await stillOnAfter(random.around(pace.lookAgain), clock, signal))) return;
+      if (!(await sleepUnlessAborted(random.around(pace.lookAgain), clock, signal))) return;
       listener = await listen();
     }
     node.setService('apid', 'Running', 'Health check successful', true);
@@ -117,7 +117,12 @@ async function runApi(node: TalosNode, config: NodeConfig, signal: AbortSignal):
 }
 
 /** Updates MachineStatus: the stage, `booting` until the services are up, and the unmet conditions. */
-async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence, signal: AbortSignal): Promise<void> {
+async function updateMachineStatus(
+  node: TalosNode,
+  config: NodeConfig,
+  boot: Sequence,
+  signal: AbortSignal,
+): Promise<void> {
   const { clock, time } = node.host;
   const required = config.type === 'controlplane' ? ['apid', 'etcd', 'kubelet', 'trustd'] : ['apid', 'kubelet'];
   let shown = '';
@@ -144,7 +149,7 @@ async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence,
     if (now !== shown && (node.stage === 'booting' || node.stage === 'running')) {
       if (stage === 'running' && node.stage === 'booting') boot.end();
       node.change({ stage, unmet });
-      prove(node);
+      clearUpgradeFallback(node);
     }
     shown = now;
     await clock.sleep(pace.lookAgain, signal);
@@ -152,7 +157,7 @@ async function followStatus(node: TalosNode, config: NodeConfig, boot: Sequence,
 }
 
 /** Removes the upgrade fallback once the node is running and ready. */
-function prove(node: TalosNode): void {
+function clearUpgradeFallback(node: TalosNode): void {
   const isReady = node.stage === 'running' && node.unmet.length === 0;
   if (isReady && node.meta?.has(fallbackKey) === true) node.writeMeta((meta) => meta.delete(fallbackKey));
 }

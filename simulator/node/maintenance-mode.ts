@@ -8,11 +8,11 @@ import { matchDisk } from '../disk/match-disk.ts';
 import { networkOf } from '../network/node-network.ts';
 import { fingerprintOf, maintenanceIdentity } from '../sim-pki.ts';
 import { pace } from '../time/pace.ts';
-import { aborted, stillOnAfter } from '../time/still-on.ts';
+import { aborted, sleepUnlessAborted } from '../time/still-on.ts';
 import { runConfigured } from './configured-mode.ts';
 import type { BootEnd } from './talos-host.ts';
 import type { TalosNode } from './talos-node.ts';
-import { isSince } from './talos-release.ts';
+import { isTalosAtLeast } from './talos-release.ts';
 
 const task = 'runningMaintenance';
 
@@ -58,7 +58,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
   const { clock, random } = host;
   const named = networkOf(config, host);
   node.change({ isConfigured: true, config, cidrs: named.length > 0 ? named : node.cidrs });
-  const answersMeanwhile = config.type === 'controlplane' && isSince(node.version, 13);
+  const answersMeanwhile = config.type === 'controlplane' && isTalosAtLeast(node.version, 13);
   const listener = answersMeanwhile ? await listenConfigured(node, config) : undefined;
   const sequence = new Sequence(node.events, 'install');
   /** Handles a fatal error as Talos does: logs it, waits and resets the machine, which loses the log. */
@@ -66,7 +66,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
     node.say(`task install (1/1): failed: ${reason}`);
     node.say('install sequence: failed');
     sequence.fail({ code: Code.FATAL, message: reason });
-    return (await stillOnAfter(pace.panicReboot, clock, signal)) ? 'reset' : 'off';
+    return (await sleepUnlessAborted(pace.panicReboot, clock, signal)) ? 'reset' : 'off';
   };
   try {
     if (node.meta !== undefined) {
@@ -83,16 +83,16 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
     }
     const image = config.install.image ?? defaultInstaller(node.version);
     node.say(`pulling image ${image}: starting...`);
-    if (!(await stillOnAfter(random.around(pace.pullInstaller), clock, signal))) return 'off';
+    if (!(await sleepUnlessAborted(random.around(pace.pullInstaller), clock, signal))) return 'off';
     const version = versionOf(image);
     if (version === undefined || host.strikes('install-fails'))
       return await fail(`failed to pull image "${image}": not found`);
     const target = matchDisk(config.install.disk, host.disks);
     if (target === undefined) return await fail('no disk matches the install disk selector');
     node.say(`installing Talos to ${target.hardware.path}`);
-    if (!(await stillOnAfter(random.around(pace.writeDisk), clock, signal))) return 'off';
+    if (!(await sleepUnlessAborted(random.around(pace.writeDisk), clock, signal))) return 'off';
     if (host.strikes('installer-fails')) {
-      target.breakOffInstall(version);
+      target.failInstall(version);
       node.meta = target.install?.meta;
       return await fail('task "upgrade" failed: exit code 1');
     }
@@ -100,7 +100,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
     target.writeTalos(version, isKept ? config.text : undefined, schematicOf(image));
     sequence.go(phases.installed);
     node.change({ stage: 'rebooting' });
-    return (await stillOnAfter(random.around(pace.shutdown), clock, signal)) ? 'kexec' : 'off';
+    return (await sleepUnlessAborted(random.around(pace.shutdown), clock, signal)) ? 'kexec' : 'off';
   } finally {
     await listener?.close();
   }
@@ -119,7 +119,7 @@ async function bootInstalled(node: TalosNode, config: NodeConfig, signal: AbortS
     new Sequence(node.events, 'boot').go(phases.findDisk);
     const listener = await listenConfigured(node, config);
     const action = await Promise.race([node.action, aborted(signal)]);
-    const isOn = await stillOnAfter(node.host.random.around(pace.shutdown), node.host.clock, signal);
+    const isOn = await sleepUnlessAborted(node.host.random.around(pace.shutdown), node.host.clock, signal);
     await listener?.close();
     action?.finish?.();
     return isOn && action !== undefined ? action.end : 'off';

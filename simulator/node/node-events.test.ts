@@ -4,14 +4,14 @@ import { type Event, TaskEventSchema } from '../../talos/gen/machine/event_pb.ts
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { MessageQueue } from '../network/message-queue.ts';
 import { seededRandom } from '../seeded-random.ts';
-import { type EventsWish, NodeEvents } from './node-events.ts';
+import { type EventsFilter, NodeEvents } from './node-events.ts';
 
-const nothing: EventsWish = { tailEvents: 0, tailId: '', tailSeconds: 0, withActorId: '' };
+const nothing: EventsFilter = { tailEvents: 0, tailId: '', tailSeconds: 0, withActorId: '' };
 
 function started() {
   const events = new NodeEvents({ clock: new VirtualClock(), random: seededRandom('events') });
   /** The IDs of the replayed events, without the initial empty event. */
-  const tail = async (wish: Partial<EventsWish>) => {
+  const tail = async (wish: Partial<EventsFilter>) => {
     const queue = new MessageQueue<Event>();
     events.follow({ ...nothing, ...wish }, queue)();
     queue.close();

@@ -7,7 +7,7 @@ import type { SeededRandom } from '../seeded-random.ts';
 /** How many events Talos keeps. */
 const capacity = 1000;
 
-export interface EventsWish {
+export interface EventsFilter {
   /** How many past events to replay; negative for all. */
   readonly tailEvents: number;
   /** Start after the event with this ID. */
@@ -53,10 +53,10 @@ export class NodeEvents {
    * Queues an initial empty event, the requested past events, and then new events until the returned function is
    * called.
    */
-  follow(wish: EventsWish, queue: MessageQueue<Event>): () => void {
-    const isWanted = ({ actorId }: Event) => wish.withActorId === '' || actorId === wish.withActorId;
+  follow(filter: EventsFilter, queue: MessageQueue<Event>): () => void {
+    const isWanted = ({ actorId }: Event) => filter.withActorId === '' || actorId === filter.withActorId;
     queue.put(create(EventSchema, { data: {} }));
-    for (const event of this.#tail(wish)) if (isWanted(event)) queue.put(event);
+    for (const event of this.#tail(filter)) if (isWanted(event)) queue.put(event);
     const listener = (event: Event) => {
       if (isWanted(event)) queue.put(event);
     };
@@ -64,7 +64,7 @@ export class NodeEvents {
     return () => this.#listeners.delete(listener);
   }
 
-  #tail({ tailEvents, tailId, tailSeconds }: EventsWish): readonly Event[] {
+  #tail({ tailEvents, tailId, tailSeconds }: EventsFilter): readonly Event[] {
     const events = this.#kept.map(({ event }) => event);
     if (tailId !== '') return events.filter(({ id }) => id > tailId);
     if (tailSeconds > 0) {

@@ -1,8 +1,8 @@
-import type { NodeWorld, ProgramResult } from '../../node-agent/node-world.ts';
+import type { NodeHost, ProgramResult } from '../../node-agent/node-world.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
 import { runPoolProgram } from './pool-programs.ts';
 
-const ended = (output: object | string): ProgramResult => ({
+const succeeded = (output: object | string): ProgramResult => ({
   exitCode: 0,
   output: typeof output === 'string' ? output : JSON.stringify(output),
   errors: '',
@@ -16,13 +16,13 @@ const signatureNames: Readonly<Record<string, string>> = { 'lvm2-pv': 'LVM2_memb
  * Simulates the programs that the node agent runs on a machine's disks, in the recorded output format
  * (test/recorded/node).
  */
-export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
+export function nodePrograms(disks: readonly SimDisk[]): NodeHost {
   const onDisk = (path: string) => disks.find(({ hardware }) => hardware.path === path);
   const programs: Readonly<Record<string, (args: readonly string[]) => ProgramResult>> = {
-    lsblk: () => ended({ blockdevices: disks.map(blockDevice) }),
-    pvs: () => ended({ report: [{ pv: disks.map(physicalVolume) }] }),
+    lsblk: () => succeeded({ blockdevices: disks.map(blockDevice) }),
+    pvs: () => succeeded({ report: [{ pv: disks.map(physicalVolume) }] }),
     lvs: (args) =>
-      ended(
+      succeeded(
         args.includes('--all')
           ? runPoolProgram(disks, ['lvs', ...args])
           : { report: [{ lv: disks.flatMap(logicalVolumes) }] },
@@ -30,31 +30,31 @@ export function nodePrograms(disks: readonly SimDisk[]): NodeWorld {
     wipefs(args) {
       const path = args.at(-1) ?? '';
       const disk = onDisk(path);
-      if (args.includes('--no-act')) return ended(signaturesOf(disk));
+      if (args.includes('--no-act')) return succeeded(signaturesOf(disk));
       if (disk === undefined) return failed(`wipefs: error: ${path}: probing initialization failed: No such file`);
       if (disk.isActive)
         return failed(`wipefs: error: ${path}: probing initialization failed: Device or resource busy`);
       disk.erase();
-      return ended('');
+      return succeeded('');
     },
     dmsetup(args) {
       const disk = disks.find((one) => one.isActive && volumeOn(one) === args.at(-1));
       if (disk === undefined) return failed(`Device ${args.at(-1) ?? ''} not found`);
       disk.isActive = false;
-      return ended('');
+      return succeeded('');
     },
-    nsenter: (args) => ended(runPoolProgram(disks, args.slice(args.indexOf('--') + 1))),
+    nsenter: (args) => succeeded(runPoolProgram(disks, args.slice(args.indexOf('--') + 1))),
     ...Object.fromEntries(
       ['vgcreate', 'lvcreate', 'lvconvert', 'vgrename'].map((name) => [
         name,
-        (args: readonly string[]) => ended(runPoolProgram(disks, [name, ...args])),
+        (args: readonly string[]) => succeeded(runPoolProgram(disks, [name, ...args])),
       ]),
     ),
-    drbdsetup: () => ended('exists -'),
+    drbdsetup: () => succeeded('exists -'),
     smartctl(args) {
       const { model, serial, wwid = '' } = onDisk(args.at(-1) ?? '')?.hardware ?? {};
       const health = { smart_status: { passed: true }, temperature: { current: 31 } };
-      return ended({ model_name: model, serial_number: serial ?? wwid.slice(-8).toUpperCase(), ...health });
+      return succeeded({ model_name: model, serial_number: serial ?? wwid.slice(-8).toUpperCase(), ...health });
     },
   };
   return {

@@ -1,8 +1,8 @@
 import { phases, Sequence } from '../api/sequence.ts';
 import { readNodeConfig } from '../config/node-config.ts';
-import { fallbackKey, installBeside, type TalosInstall } from '../disk/sim-disk.ts';
+import { fallbackKey, installUpgrade, type TalosInstall } from '../disk/sim-disk.ts';
 import { pace } from '../time/pace.ts';
-import { aborted, stillOnAfter } from '../time/still-on.ts';
+import { aborted, sleepUnlessAborted } from '../time/still-on.ts';
 import { runConfigured } from './configured-mode.ts';
 import { runMaintenance } from './maintenance-mode.ts';
 import type { BootEnd, BootFrom, TalosHost } from './talos-host.ts';
@@ -24,7 +24,7 @@ export async function runTalos(
   if (signal.aborted) return 'off';
   counters.talosBoots += 1;
   if (install?.staged !== undefined && from !== 'network') {
-    installBeside(install, ...install.staged);
+    installUpgrade(install, ...install.staged);
     install.staged = undefined;
   }
   const entry = from === 'network' ? undefined : from === 'disk' ? install?.boot.select() : install?.boot.next;
@@ -66,7 +66,8 @@ async function bootFault(
   entry: string,
   signal: AbortSignal,
 ): Promise<BootEnd | undefined> {
-  const afterPanic = async (end: BootEnd) => ((await stillOnAfter(pace.panicReboot, host.clock, signal)) ? end : 'off');
+  const afterPanic = async (end: BootEnd) =>
+    (await sleepUnlessAborted(pace.panicReboot, host.clock, signal)) ? end : 'off';
   const isNew = meta.has(fallbackKey);
   if (isNew && host.strikes('upgrade-hangs')) boot.broken.add(entry);
   if (boot.broken.has(entry)) {

@@ -19,7 +19,7 @@ export interface TalosHost {
   readonly fabric: ClusterFabric;
   readonly counters: MachineCounters;
   /** See `RackScenario`. */
-  readonly fluxBringsPodNetwork: boolean;
+  readonly fluxInstallsCni: boolean;
   /** Retries DHCP until it has an address; `undefined` if the signal aborts first. */
   lease(signal: AbortSignal): Promise<string | undefined>;
   /** Writes a line to the serial console. */

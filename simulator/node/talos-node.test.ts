@@ -10,7 +10,7 @@ import { BlockDeviceWipeRequestSchema } from '../../talos/gen/storage/storage_pb
 import { connectTalos, type TalosClient } from '../../talos/index.ts';
 import { probeCertificate } from '../../talos/wire/probe-certificate.ts';
 import { storageHandlers } from '../api/services/other-services.ts';
-import { takeConfig } from '../config/apply-configuration.ts';
+import { applyConfiguration } from '../config/apply-configuration.ts';
 import { etcdOnVip, type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
 
 const text = async (pieces: AsyncIterable<Uint8Array>) => Buffer.concat(await Array.fromAsync(pieces)).toString();
@@ -176,7 +176,7 @@ describe('a simulated Talos node', () => {
       const next = lone.nextBoot();
       // The Rackwright client refuses to send this request.
       const request = { data: Buffer.from(lone.config), mode: Mode.TRY };
-      takeConfig(lone.node, create(ApplyConfigurationRequestSchema, request)).takeEffect();
+      applyConfiguration(lone.node, create(ApplyConfigurationRequestSchema, request)).takeEffect();
       await next;
       expect(lone.disks[0]?.wipes).toBe(1);
       expect(lone.disks[0]?.install?.config !== undefined).toBe(kept);

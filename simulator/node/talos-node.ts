@@ -39,7 +39,7 @@ export class TalosNode implements NodeView {
   readonly mappedDevices: string[] = [];
   heldVip: string | undefined;
   /** The node is unreachable on the VIP until it reboots. */
-  isDeafOnVip = false;
+  isUnreachableOnVip = false;
   isEtcdCutOff = false;
   staticPods: NodeFacts['staticPods'] = {};
   /** New with each boot. */
@@ -156,7 +156,7 @@ export class TalosNode implements NodeView {
     return this.config?.linksDown.includes(this.host.machine.link) === true;
   }
 
-  /** Resolves when `isCutOff` changes. */
+  /** Resolves when `isMemberLeaderless` changes. */
   get linkChanged(): Promise<undefined> {
     return this.#linkChange.promise;
   }

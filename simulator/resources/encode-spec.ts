@@ -6,7 +6,7 @@ import fieldsOfTypes from './resource-fields.json' with { type: 'json' };
 const tables: Readonly<Record<string, Readonly<Record<string, string>>>> = fieldsOfTypes;
 
 /** Enum values by the names that Talos writes in YAML. An unlisted name encodes as 0. */
-const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+const enumValues: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   stage: {
     ...{ booting: 1, installing: 2, maintenance: 3, running: 4, rebooting: 5 },
     ...{ 'shutting down': 6, resetting: 7, upgrading: 8 },
@@ -39,7 +39,7 @@ export function encodeSpec(type: string, yaml: string): Uint8Array {
   if (table === undefined && !isText) return new Uint8Array();
   const spec: unknown = parse(yaml, { intAsBigInt: true });
   if (type === 'MachineTypes.config.talos.dev')
-    return new BinaryWriter().uint32(8).int32(wordOf('machineType', spec)).finish();
+    return new BinaryWriter().uint32(8).int32(enumValueOf('machineType', spec)).finish();
   if (type === 'MachineConfigs.config.talos.dev') {
     return new BinaryWriter()
       .uint32(10)
@@ -100,14 +100,14 @@ function encodeField(writer: BinaryWriter, number: number, kind: string, value: 
       bytes(encodeMessage(value, { name: '1 s', reason: '2 s' }));
       break;
     default:
-      varint().uint64(kind in flags ? flagsOf(kind, value) : wordOf(kind, value));
+      varint().uint64(kind in flags ? flagsOf(kind, value) : enumValueOf(kind, value));
   }
 }
 
 /** Encodes common.NetIP, which is also the start of common.NetIPPrefix. */
 const addressOf = (ipv4: string) => new BinaryWriter().uint32(10).bytes(Uint8Array.from(ipv4.split('.').map(Number)));
 
-const wordOf = (kind: string, value: unknown): number => words[kind]?.[String(value)] ?? 0;
+const enumValueOf = (kind: string, value: unknown): number => enumValues[kind]?.[String(value)] ?? 0;
 
 const flagsOf = (kind: string, value: unknown): number =>
   String(value)

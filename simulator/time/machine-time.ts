@@ -1,7 +1,7 @@
 import type { Clock } from '../../core/ports.ts';
 import type { MachineFault } from '../scenario.ts';
 import { pace } from './pace.ts';
-import { stillOnAfter } from './still-on.ts';
+import { sleepUnlessAborted } from './still-on.ts';
 
 type Skew = MachineFault & { readonly kind: 'clock-skew' };
 
@@ -45,7 +45,7 @@ export class MachineTime {
     this.#boots += 1;
     if (this.onlyServer !== undefined) this.isInSync = false;
     if (this.isInSync || this.onlyServer !== undefined || this.serverTime === undefined) return;
-    if (!(await stillOnAfter(pace.reachTimeServer, this.#truth, signal))) return;
+    if (!(await sleepUnlessAborted(pace.reachTimeServer, this.#truth, signal))) return;
     this.#aheadMillis = 0;
     this.isInSync = true;
     this.epoch += 1;
@@ -58,10 +58,10 @@ export class MachineTime {
 }
 
 /** Waits for time sync. Returns false if the node goes down first. */
-export async function inSync(
+export async function waitUntilInSync(
   { clock, time }: { readonly clock: Clock; readonly time: MachineTime },
   signal: AbortSignal,
 ): Promise<boolean> {
-  while (!time.isInSync && (await stillOnAfter(pace.lookAgain, clock, signal)));
+  while (!time.isInSync && (await sleepUnlessAborted(pace.lookAgain, clock, signal)));
   return time.isInSync && !signal.aborted;
 }

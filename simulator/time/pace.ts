@@ -40,7 +40,7 @@ export const pace = {
   /** Dial timeout for the local etcd member; 5 s in Talos. */
   etcdDialTimeout: millis(500),
   /** Without a leader, a real read fails after 14 s and a membership change after 2 s. */
-  etcdGivesUp: millis(1400),
+  etcdReadTimeout: millis(1400),
   etcdRefuses: millis(200),
   /** Until the etcd health check detects lost quorum. */
   noticeLostQuorum: millis(1500),

@@ -2,7 +2,7 @@ import type { Clock } from '../../core/ports.ts';
 import type { Millis } from '../../core/values/millis.ts';
 
 /** Sleeps for the span. Returns false if the signal aborted, which means that the machine is going down. */
-export async function stillOnAfter(span: Millis, clock: Clock, signal: AbortSignal): Promise<boolean> {
+export async function sleepUnlessAborted(span: Millis, clock: Clock, signal: AbortSignal): Promise<boolean> {
   await clock.sleep(span, signal);
   return !signal.aborted;
 }

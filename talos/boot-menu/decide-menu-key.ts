@@ -1,7 +1,7 @@
 import type { BootMenu } from './parse-boot-menu.ts';
 
 /** The installed Talos version to boot. */
-export interface WantedSystem {
+export interface BootMenuTarget {
   readonly version: string;
   /** Its boot entry, such as `Talos-v1.13.9.efi`. The menu shows it when two entries have the same version. */
   readonly entry: string | undefined;
@@ -15,7 +15,10 @@ export const menuKeys = { up: 'k', down: 'j', boot: '\r' } as const;
  * extra text never matches, and Enter is pressed only once the menu shows the entry as selected: the neighboring entry
  * may reset the machine.
  */
-export function decideMenuKey({ rows, selected }: BootMenu, { version, entry = '' }: WantedSystem): string | undefined {
+export function decideMenuKey(
+  { rows, selected }: BootMenu,
+  { version, entry = '' }: BootMenuTarget,
+): string | undefined {
   const known = [version, entry, 'main'].map((word) => `(${word.toLowerCase()})`);
   const [wanted, ...others] = [...rows].filter(([, title]) => {
     const [name, first, ...more] = title.toLowerCase().split(' ');

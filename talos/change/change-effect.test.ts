@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { effectOf } from './change-effect.ts';
+import { changeEffectOf } from './change-effect.ts';
 
 const main = (path: string, more: object = { before: 'a', after: 'b' }) => ({ document: 'main', path, ...more });
 
-describe('effectOf', () => {
+describe('changeEffectOf', () => {
   it.each([
     [main('machine.sysctls.vm.swappiness'), 'apply'],
     [main('machine.time.servers[0]'), 'apply'],
@@ -19,6 +19,6 @@ describe('effectOf', () => {
     [{ document: 'HostnameConfig', path: 'hostname', before: 'a', after: 'b' }, 'install'],
     [{ document: 'Layer2VIPConfig 10.0.0.9', path: 'name', before: '10.0.0.9' }, 'install'],
   ] as const)('%o requires %s', (change, takes) => {
-    expect(effectOf(change).takes).toBe(takes);
+    expect(changeEffectOf(change).takes).toBe(takes);
   });
 });

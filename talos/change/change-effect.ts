@@ -1,4 +1,4 @@
-import { concerns, decisionOf, type Fields } from '../config/patches/decided-fields.ts';
+import { type FieldSelector, managedSettingOf, touchesFields } from '../config/patches/decided-fields.ts';
 import type { ConfigChange } from '../diff/diff-configs.ts';
 
 /** What is required for a config change to take effect on a running machine. */
@@ -9,7 +9,7 @@ export interface ChangeEffect {
 }
 
 /** Settings that are immutable after the install, because pods, Services and members depend on them. */
-const lasting: readonly (Fields & { readonly what: string })[] = [
+const immutableFields: readonly (FieldSelector & { readonly what: string })[] = [
   {
     document: 'main',
     paths: ['cluster.network.podSubnets', 'cluster.network.serviceSubnets', 'cluster.network.dnsDomain'],
@@ -25,7 +25,7 @@ const lasting: readonly (Fields & { readonly what: string })[] = [
  * Settings that Talos accepts immediately but that a service reads only at startup (see "Editing Machine Configuration"
  * in the Talos documentation). Talos up to 1.13 needs a reboot for more settings, and reports that itself.
  */
-const readAtBoot: readonly (Fields & { readonly what: string; readonly unlessNew?: true })[] = [
+const rebootFields: readonly (FieldSelector & { readonly what: string; readonly unlessNew?: true })[] = [
   { document: 'main', paths: ['cluster.etcd'], what: 'etcd reads this setting only at startup' },
   { document: 'EtcdMemberConfig', paths: [''], what: 'etcd reads this setting only at startup' },
   {
@@ -51,11 +51,11 @@ const readAtBoot: readonly (Fields & { readonly what: string; readonly unlessNew
   { document: 'VolumeConfig', paths: ['encryption'], what: 'encryption settings apply when the volume is mounted' },
 ];
 
-export function effectOf(change: ConfigChange): ChangeEffect {
-  const forLife = decisionOf(change) ?? lasting.find((fields) => concerns(change, fields))?.what;
-  if (forLife !== undefined) return { takes: 'install', because: `${forLife} cannot be changed after install` };
-  const late = readAtBoot.find(
-    (fields) => concerns(change, fields) && !(fields.unlessNew === true && change.before === undefined),
+export function changeEffectOf(change: ConfigChange): ChangeEffect {
+  const immutable = managedSettingOf(change) ?? immutableFields.find((fields) => touchesFields(change, fields))?.what;
+  if (immutable !== undefined) return { takes: 'install', because: `${immutable} cannot be changed after install` };
+  const needsReboot = rebootFields.find(
+    (fields) => touchesFields(change, fields) && !(fields.unlessNew === true && change.before === undefined),
   );
-  return late === undefined ? { takes: 'apply' } : { takes: 'reboot', because: late.what };
+  return needsReboot === undefined ? { takes: 'apply' } : { takes: 'reboot', because: needsReboot.what };
 }

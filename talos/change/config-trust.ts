@@ -7,10 +7,10 @@ import { renderDocuments } from '../patch/patch-documents.ts';
 import { setAt } from './part-images.ts';
 
 /** The CAs that Talos can rotate while running, by their names in `TalosSecrets`. */
-export type RotatedAuthority = 'osCa' | 'kubernetesCa';
+export type RotatableCa = 'osCa' | 'kubernetesCa';
 
 /** The issuing and accepted CAs of a machine, as PEM. */
-export interface Trust {
+export interface CaTrust {
   /** The issuing CA. Its key is empty on workers. */
   readonly issuing: CertificateAndKey;
   readonly accepted: readonly string[];
@@ -20,9 +20,9 @@ export interface Trust {
  * Locates a CA in the config. Since Talos 1.14 the Kubernetes CA may have its own document, without base64; `section`
  * is then absent.
  */
-function placeOf(
+function locateCa(
   documents: readonly ConfigDocument[],
-  authority: RotatedAuthority,
+  authority: RotatableCa,
 ): { readonly root: YAMLMap; readonly section?: string } {
   const own = authority === 'kubernetesCa' ? documents.find(({ kind }) => kind === 'KubeAPIServerCAConfig') : undefined;
   if (own !== undefined) return { root: own.root };
@@ -36,8 +36,8 @@ const decoded = (pair: unknown, key: string) =>
   Buffer.from(isMap(pair) ? textOf(nodeAt(pair, key)) : '', 'base64').toString();
 
 /** Reads the issuing and accepted certificates of one CA from a machine config. */
-export function trustIn(config: string, authority: RotatedAuthority): Trust {
-  const { root, section } = placeOf(parseDocuments(config).documents, authority);
+export function readCaTrust(config: string, authority: RotatableCa): CaTrust {
+  const { root, section } = locateCa(parseDocuments(config).documents, authority);
   if (section !== undefined) {
     const ca = nodeAt(root, section, 'ca');
     return {
@@ -53,13 +53,13 @@ export function trustIn(config: string, authority: RotatedAuthority): Trust {
 }
 
 /** Sets the issuing and accepted certificates of one CA, and preserves the rest of the config. */
-export function withTrust(
+export function withCaTrust(
   config: string,
-  authority: RotatedAuthority,
-  { issuing: { crt, key }, accepted }: Trust,
+  authority: RotatableCa,
+  { issuing: { crt, key }, accepted }: CaTrust,
 ): string {
   const { documents } = parseDocuments(config);
-  const { root, section } = placeOf(documents, authority);
+  const { root, section } = locateCa(documents, authority);
   const set = (path: readonly string[], value: object) =>
     setAt(root, path, Object.keys(value).length === 0 ? undefined : new Document().createNode(value));
   if (section === undefined) {

@@ -14,10 +14,11 @@ export function digestConfig(
   const digest = (text: string) => createHmac('sha256', key).update(text).digest('hex').slice(0, 8);
   return Object.fromEntries(
     [...readValues(config, minor).values()].flatMap(({ title, values }) =>
-      [...values].map(([path, { text }]) => [placeOf({ document: title, path }), digest(text)]),
+      [...values].map(([path, { text }]) => [configValueKey({ document: title, path }), digest(text)]),
     ),
   );
 }
 
 /** Returns the key under which `digestConfig` stores a value. */
-export const placeOf = ({ document, path }: Pick<ConfigChange, 'document' | 'path'>): string => `${document} ${path}`;
+export const configValueKey = ({ document, path }: Pick<ConfigChange, 'document' | 'path'>): string =>
+  `${document} ${path}`;

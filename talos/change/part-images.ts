@@ -2,13 +2,13 @@ import { isMap, type Node, Pair, type YAMLMap } from 'yaml';
 import { type ConfigDocument, nodeAt, pairOf, textOf } from '../document/config-document.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
 import { renderDocuments } from '../patch/patch-documents.ts';
-import { plain } from '../patch/put-value.ts';
+import { createScalar } from '../patch/put-value.ts';
 
 /** Images of Kubernetes components, keyed by component name, such as `kubelet`. */
-export type PartImages = Readonly<Record<string, string>>;
+export type ComponentImages = Readonly<Record<string, string>>;
 
 /** Where each component's image is configured: in the main document or, since Talos 1.14, in its own document. */
-export const partImages: readonly {
+export const componentImagePaths: readonly {
   /** Document kind; empty for the main document. */
   readonly kind: string;
   readonly path: readonly string[];
@@ -27,10 +27,10 @@ export const partImages: readonly {
 ];
 
 /** Returns the images that a config sets explicitly. Components left to the Talos default are omitted. */
-export const imagesIn = (config: string): PartImages => imagesOf(parseDocuments(config).documents);
+export const componentImagesIn = (config: string): ComponentImages => imagesOf(parseDocuments(config).documents);
 
-export function imagesOf(documents: readonly ConfigDocument[]): PartImages {
-  const found = partImages.map(({ kind, path, part }) => {
+export function imagesOf(documents: readonly ConfigDocument[]): ComponentImages {
+  const found = componentImagePaths.map(({ kind, path, part }) => {
     const document = documents.find((one) => one.kind === kind);
     return [part, document === undefined ? '' : textOf(nodeAt(document.root, ...path))] as const;
   });
@@ -38,11 +38,11 @@ export function imagesOf(documents: readonly ConfigDocument[]): PartImages {
 }
 
 /** Sets these images, and preserves the rest of the config. */
-export function withImages(config: string, images: PartImages): string {
+export function withComponentImages(config: string, images: ComponentImages): string {
   const { documents } = parseDocuments(config);
-  for (const { kind, path, part } of partImages) {
+  for (const { kind, path, part } of componentImagePaths) {
     const [document, image] = [documents.find((one) => one.kind === kind), images[part]];
-    if (document !== undefined && image !== undefined) setAt(document.root, path, plain(image));
+    if (document !== undefined && image !== undefined) setAt(document.root, path, createScalar(image));
   }
   return renderDocuments(documents);
 }
@@ -56,6 +56,6 @@ export function setAt(root: YAMLMap, path: readonly string[], value: Node | unde
   if (!isMap(above)) return;
   const pair = pairOf(above, key);
   if (value === undefined) above.items = above.items.filter((one) => one !== pair);
-  else if (pair === undefined) above.items.push(new Pair(plain(key), value));
+  else if (pair === undefined) above.items.push(new Pair(createScalar(key), value));
   else pair.value = value;
 }

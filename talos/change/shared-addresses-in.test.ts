@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sharedAddressesIn } from './shared-addresses-in.ts';
+import { vipsInConfig } from './shared-addresses-in.ts';
 
 it.each([
   ['{ apiVersion: v1alpha1, kind: Layer2VIPConfig, name: 10.0.0.9, link: eth0 }', ['10.0.0.9']],
@@ -10,5 +10,5 @@ it.each([
   ],
   ['{ version: v1alpha1, machine: { certSANs: [10.0.0.9] } }', []],
 ])('%s has the VIPs %j', (config, addresses) => {
-  expect(sharedAddressesIn(config)).toEqual(addresses);
+  expect(vipsInConfig(config)).toEqual(addresses);
 });

@@ -3,7 +3,7 @@ import { nodeAt } from '../document/config-document.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
 
 /** Lists the VIPs that a machine with this config can hold, from both the legacy and the multi-document syntax. */
-export const sharedAddressesIn = (config: string): readonly string[] =>
+export const vipsInConfig = (config: string): readonly string[] =>
   parseDocuments(config)
     .documents.flatMap(({ kind, root }) => {
       if (kind === 'Layer2VIPConfig') return [nodeAt(root, 'name')];

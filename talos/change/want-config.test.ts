@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { mendConfig } from '../config/patches/mend-config.ts';
+import { fixKnownConfigIssues } from '../config/patches/mend-config.ts';
 import { renderMachineConfig } from '../config/render-machine-config.ts';
 import { exampleDisk, exampleRequest, exampleSpec } from '../testing/example-request.ts';
 import { trueRandom } from '../testing/true-random.ts';
-import { wantConfig } from './want-config.ts';
+import { renderDesiredConfig } from './want-config.ts';
 
 const patches = (text: string) => ({ rack: { patches: { all: [{ inline: text }] } } });
 const runningOf = (spec = exampleSpec(), disk = exampleDisk) =>
   renderMachineConfig({ ...exampleRequest('controlplane', spec), installDisk: disk });
 const wanted = (running: string, spec = exampleSpec()) =>
-  wantConfig(running, exampleRequest('controlplane', spec), trueRandom);
+  renderDesiredConfig(running, exampleRequest('controlplane', spec), trueRandom);
 
-describe('wantConfig', () => {
+describe('renderDesiredConfig', () => {
   it.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.1', 'v1.15.0'])(
     'finds no changes if the machine matches the rack file: %s',
     (talos) => {
@@ -33,7 +33,7 @@ describe('wantConfig', () => {
   it('keeps the probe on a Talos 1.11 machine, which newer versions need to report ready', () => {
     const machine = exampleSpec().machines[0]!;
     const spec = exampleSpec({ talos: 'v1.13.9' });
-    const { config, mended } = mendConfig(runningOf(exampleSpec({ talos: 'v1.11.6' })), { spec, machine });
+    const { config, mended } = fixKnownConfigIssues(runningOf(exampleSpec({ talos: 'v1.11.6' })), { spec, machine });
     expect(mended).toEqual(['missing network probe (without a gateway, Talos never reports the node as ready)']);
     expect(wanted(config, spec).changes).toEqual([]);
   });

@@ -18,11 +18,11 @@ export function extractKubeconfig(archive: Uint8Array): string | undefined {
 }
 
 /** Limits decompression. A kubeconfig is only a few kilobytes. */
-const mostBytes = 4 * 1024 * 1024;
+const maxBytes = 4 * 1024 * 1024;
 
 function inflate(archive: Uint8Array): Buffer | undefined {
   try {
-    return gunzipSync(archive, { maxOutputLength: mostBytes });
+    return gunzipSync(archive, { maxOutputLength: maxBytes });
   } catch {
     return undefined;
   }

@@ -14,7 +14,7 @@ import {
   VersionResponseSchema,
 } from '../gen/machine/machine_pb.ts';
 import { RebootResponseSchema } from '../gen/machine/power_pb.ts';
-import { type CertificateAndKey, createAuthority } from '../keys/certificates/certificate.ts';
+import { type CertificateAndKey, createCa } from '../keys/certificates/certificate.ts';
 import { createAdminKeys } from '../keys/certificates/client-certificate.ts';
 import type { TalosKeys } from '../keys/talos-keys.ts';
 import { serveTalos, type TalosServer, type TalosServerOptions } from '../testing/serve-talos.ts';
@@ -84,8 +84,8 @@ describe('connectTalos', () => {
   let client: TalosClient;
 
   beforeAll(async () => {
-    authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
-    const foreign = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+    authority = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
+    const foreign = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     foreignKeys = await createAdminKeys({ osCa: foreign }, ports);
     const keys = await createAdminKeys({ osCa: authority }, ports);
     server = await serveTalos({

@@ -17,10 +17,10 @@ import {
   TaskEvent_Action as TaskAction,
   TaskEventSchema,
 } from '../gen/machine/event_pb.ts';
-import { talosGarbled } from '../wire/talos-faults.ts';
+import { talosInvalidResponse } from '../wire/talos-faults.ts';
 import { enumName } from './resources/enum-name.ts';
 
-type What =
+type EventPayload =
   /** NOOP with an error means that the sequence did not start; code LOCKED means that another one holds the lock. */
   | {
       readonly type: 'sequence';
@@ -51,27 +51,27 @@ type What =
     };
 
 /** A Talos runtime event. */
-export type TalosEvent = What & {
+export type TalosEvent = EventPayload & {
   /** Increases over time within one boot. */
   readonly id: string;
   /** Actor ID of the call that caused it. Empty if the machine acted on its own. */
   readonly actorId: string;
 };
 
-interface About {
+interface CallContext {
   readonly at: string;
   readonly call: string;
 }
 
 interface Decoder {
   readonly url: string;
-  decode(bytes: Uint8Array, about: About): What;
+  decode(bytes: Uint8Array, about: CallContext): EventPayload;
 }
 
 /** Talos uses its own type URL prefix, not the usual one of google.protobuf.Any. */
 const decoder = <Schema extends DescMessage>(
   schema: Schema,
-  describe: (message: MessageShape<Schema>, about: About) => What,
+  describe: (message: MessageShape<Schema>, about: CallContext) => EventPayload,
 ): Decoder => ({
   url: `talos/runtime/${schema.typeName}`,
   decode: (bytes, about) => describe(read(schema, bytes, about), about),
@@ -117,16 +117,16 @@ const decoders: readonly Decoder[] = [
  * Decodes one message of the event stream. Returns `undefined` for the initial hello and for unknown event types.
  * Throws `talos/garbled` if a known type cannot be decoded.
  */
-export function decodeEvent({ data, id, actorId }: Event, about: About): TalosEvent | undefined {
+export function decodeEvent({ data, id, actorId }: Event, about: CallContext): TalosEvent | undefined {
   if (data === undefined) return undefined;
   const found = decoders.find(({ url }) => url === data.typeUrl);
   return found === undefined ? undefined : { ...found.decode(data.value, about), id, actorId };
 }
 
-function read<Schema extends DescMessage>(schema: Schema, bytes: Uint8Array, about: About): MessageShape<Schema> {
+function read<Schema extends DescMessage>(schema: Schema, bytes: Uint8Array, about: CallContext): MessageShape<Schema> {
   try {
     return fromBinary(schema, bytes);
   } catch {
-    throw talosGarbled({ ...about, reason: `${schema.name} is malformed` });
+    throw talosInvalidResponse({ ...about, reason: `${schema.name} is malformed` });
   }
 }

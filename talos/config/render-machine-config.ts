@@ -1,10 +1,10 @@
-import { contractOf, hasSince } from '../document/talos-contract.ts';
+import { contractOf, isContractAtLeast } from '../document/talos-contract.ts';
 import type { PlainDocument } from '../document-builder/config-document.ts';
 import { applyPatches } from '../patch/apply-patches.ts';
 import { kubernetesDocuments } from './documents/kubernetes-documents.ts';
 import { mainDocument } from './documents/main-document.ts';
 import { networkDocuments } from './documents/network-documents.ts';
-import { ownProbe } from './documents/own-probe.ts';
+import { connectivityProbe } from './documents/own-probe.ts';
 import { systemDocuments } from './documents/system-documents.ts';
 import type { MachineConfigRequest } from './machine-config-request.ts';
 import { patchLayersOf } from './patches/config-patches.ts';
@@ -32,8 +32,8 @@ function machineConfigDocuments(request: MachineConfigRequest): PlainDocument[] 
   const { form: contract = contractOf(request.spec.talos.version) } = request;
   const main = mainDocument(contract, request);
   // A 1.11-style config on an upgraded machine still needs the probe, as a separate document.
-  if (!hasSince(contract, 'v1.12')) return [main, ...ownProbe(request.spec, request.machine)];
-  if (!hasSince(contract, 'v1.14')) return [main, ...networkDocuments(contract, request)];
+  if (!isContractAtLeast(contract, 'v1.12')) return [main, ...connectivityProbe(request.spec, request.machine)];
+  if (!isContractAtLeast(contract, 'v1.14')) return [main, ...networkDocuments(contract, request)];
   return [
     main,
     ...systemDocuments(contract, request),

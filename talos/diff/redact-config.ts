@@ -9,7 +9,7 @@ const secretKeys =
   /^(auth|key|kubeconfig|passphrase|secret|token|userData|.*(Secret|Token|[pP]assword|[pP]rivateKey|[pP]resharedKey))$/;
 const replacement = '(secret)';
 /** Any run of this many characters from a secret is redacted, since a quote may be truncated, indented or escaped. */
-const pieceLength = 12;
+const fragmentLength = 12;
 
 /**
  * Returns a function that redacts this config's secrets from any text, such as an error that quotes a line of it. It
@@ -23,9 +23,9 @@ export function redactorFor(config: string): (text: string) => string {
 
 function compile(config: string): (text: string) => string {
   const secrets = namedSecrets(config);
-  const whole = [...secrets].filter((secret) => secret.length < pieceLength);
-  const pieces = new Set([...secrets, ...hiddenValues(config)].flatMap(piecesOf));
-  return (text) => whole.reduce((rest, secret) => rest.replaceAll(secret, replacement), withoutPieces(text, pieces));
+  const whole = [...secrets].filter((secret) => secret.length < fragmentLength);
+  const pieces = new Set([...secrets, ...hiddenValues(config)].flatMap(fragmentsOf));
+  return (text) => whole.reduce((rest, secret) => rest.replaceAll(secret, replacement), redactFragments(text, pieces));
 }
 
 function namedSecrets(config: string): ReadonlySet<string> {
@@ -61,20 +61,20 @@ function hiddenValues(config: string): string[] {
   });
 }
 
-function piecesOf(secret: string): string[] {
-  const count = secret.length - pieceLength + 1;
-  return count <= 0 ? [] : Array.from({ length: count }, (_, at) => secret.slice(at, at + pieceLength));
+function fragmentsOf(secret: string): string[] {
+  const count = secret.length - fragmentLength + 1;
+  return count <= 0 ? [] : Array.from({ length: count }, (_, at) => secret.slice(at, at + fragmentLength));
 }
 
-function withoutPieces(text: string, pieces: ReadonlySet<string>): string {
+function redactFragments(text: string, pieces: ReadonlySet<string>): string {
   let kept = '';
   let from = 0;
-  for (let at = 0; at <= text.length - pieceLength; at += 1) {
-    if (!pieces.has(text.slice(at, at + pieceLength))) continue;
+  for (let at = 0; at <= text.length - fragmentLength; at += 1) {
+    if (!pieces.has(text.slice(at, at + fragmentLength))) continue;
     const start = at;
-    while (pieces.has(text.slice(at + 1, at + 1 + pieceLength))) at += 1;
+    while (pieces.has(text.slice(at + 1, at + 1 + fragmentLength))) at += 1;
     kept += text.slice(from, start) + replacement;
-    from = at + pieceLength;
+    from = at + fragmentLength;
     at = from - 1;
   }
   return kept + text.slice(from);

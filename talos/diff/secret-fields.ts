@@ -1,5 +1,5 @@
 /** Fields that Talos itself redacts (its Redact methods), by Go type. Everything below them is hidden too. */
-const declared: Readonly<Record<string, readonly string[]>> = {
+const redactedByTalos: Readonly<Record<string, readonly string[]>> = {
   'block.EncryptionKeyStatic': ['passphrase'],
   // Talos documents these files as possibly secret.
   'block.InlineDataVolumeConfigV1Alpha1': ['files'],
@@ -29,7 +29,7 @@ const declared: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Free-form fields, such as program and kernel arguments, where operators put third-party passwords and tokens. */
-const possible: Readonly<Record<string, readonly string[]>> = {
+const freeFormFields: Readonly<Record<string, readonly string[]>> = {
   'container.ContainerConfigV1Alpha1': ['args', 'environment'],
   'cri.CRICustomizationConfigV1Alpha1': ['content'],
   'etcd.EtcdMemberConfigV1Alpha1': ['extraArgs'],
@@ -66,9 +66,10 @@ const possible: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Every field of both tables, as type and key. */
-export const secretFields: readonly (readonly [type: string, key: string])[] = [declared, possible].flatMap((table) =>
-  Object.entries(table).flatMap(([type, keys]) => keys.map((key) => [type, key] as const)),
-);
+export const secretFields: readonly (readonly [type: string, key: string])[] = [
+  redactedByTalos,
+  freeFormFields,
+].flatMap((table) => Object.entries(table).flatMap(([type, keys]) => keys.map((key) => [type, key] as const)));
 
 const known = new Set(secretFields.map(([type, key]) => `${type} ${key}`));
 

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { defineFault } from '../../core/fault.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import type { DocumentKind } from './document-kind.ts';
 import { kubernetesKinds } from './kubernetes-kinds.ts';
 import { networkKinds } from './network-kinds.ts';
@@ -58,17 +58,17 @@ export function configDocument<Name extends DocumentKindName>(
 /** Lists the parts of a document that are too new for the contract, each with the version that it requires. */
 function newerThan(contract: TalosContract, kind: DocumentKindName, fields: object): string[] {
   const { since, fieldsSince }: DocumentKind = documentKinds[kind];
-  if (!hasSince(contract, since)) return [`the kind requires ${since}`];
+  if (!isContractAtLeast(contract, since)) return [`the kind requires ${since}`];
   return Object.entries(fieldsSince)
-    .filter(([path, fieldSince]) => !hasSince(contract, fieldSince) && holds(fields, path))
+    .filter(([path, fieldSince]) => !isContractAtLeast(contract, fieldSince) && hasPath(fields, path))
     .map(([path, fieldSince]) => `${path} requires ${fieldSince}`);
 }
 
 /** Whether a value exists at the path, in any item of the lists along it. */
-function holds(node: unknown, path: string): boolean {
-  if (Array.isArray(node)) return node.some((item) => holds(item, path));
+function hasPath(node: unknown, path: string): boolean {
+  if (Array.isArray(node)) return node.some((item) => hasPath(item, path));
   const [, key = '', rest] = /^([^.=]+)(?:[.=](.+))?$/.exec(path) ?? [];
   if (typeof node !== 'object' || node === null) return node === path;
   const value = (node as Record<string, unknown>)[key];
-  return rest === undefined ? value !== undefined : holds(value, rest);
+  return rest === undefined ? value !== undefined : hasPath(value, rest);
 }

@@ -21,7 +21,7 @@ export const kind = <Shape extends z.core.$ZodLooseShape>(
 export const text = z.string();
 export const texts = z.array(z.string());
 export const flag = z.boolean();
-export const whole = z.int();
+export const integer = z.int();
 /** A Go duration, such as `1m30s`. */
 export const duration = z.string().regex(/^[-+]?(\d+(\.\d*)?(ns|us|µs|ms|s|m|h))+$/);
 /** Bytes with a unit, such as `10GiB`. */
@@ -29,5 +29,5 @@ export const size = z.string();
 /** An expression in the Common Expression Language. */
 export const match = z.strictObject({ match: z.string() });
 /** Configuration for Kubernetes or another program, passed through unchanged. */
-export const foreign = z.record(z.string(), z.unknown());
+export const passthrough = z.record(z.string(), z.unknown());
 export const textMap = z.record(z.string(), z.string());

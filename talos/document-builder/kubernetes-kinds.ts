@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { flag, foreign, kind, text, textMap, texts, whole } from './document-kind.ts';
+import { flag, integer, kind, passthrough, text, textMap, texts } from './document-kind.ts';
 
 /** PEM. */
 const issuingCA = z.strictObject({ cert: text, key: text });
@@ -9,7 +9,7 @@ const component = {
   image: text,
   extraArgs,
   env: textMap.optional(),
-  resources: foreign.optional(),
+  resources: passthrough.optional(),
 };
 
 /** Kubernetes and etcd kinds. Before 1.14 these are `cluster` and `machine.kubelet` in the main document. */
@@ -19,8 +19,8 @@ export const kubernetesKinds = {
     dnsDomain: text.optional(),
     podSubnets: texts,
     serviceSubnets: texts,
-    nodeCIDRMaskSizeIPv4: whole.optional(),
-    nodeCIDRMaskSizeIPv6: whole.optional(),
+    nodeCIDRMaskSizeIPv4: integer.optional(),
+    nodeCIDRMaskSizeIPv6: integer.optional(),
   }),
   KubeNodeConfig: kind('v1.14', {
     skipNodeRegistration: flag.optional(),
@@ -33,14 +33,14 @@ export const kubernetesKinds = {
   }),
   KubeletConfig: kind('v1.14', {
     image: text,
-    config: foreign.optional(),
+    config: passthrough.optional(),
     extraArgs,
     clusterDNS: texts.optional(),
     defaultRuntimeSeccompProfileEnabled: flag.optional(),
   }),
   KubePrismConfig: kind(
     'v1.14',
-    { port: whole, tlsServerName: text.optional(), readinessCheck: flag.optional() },
+    { port: integer, tlsServerName: text.optional(), readinessCheck: flag.optional() },
     { readinessCheck: 'v1.15' },
   ),
   /** A worker has no issuing CA, only accepted ones. */
@@ -52,45 +52,45 @@ export const kubernetesKinds = {
       .strictObject({ publicKeys: texts.optional(), issuers: texts.optional(), audiences: texts.optional() })
       .optional(),
   }),
-  KubeEtcdEncryptionConfig: kind('v1.14', { config: foreign }),
+  KubeEtcdEncryptionConfig: kind('v1.14', { config: passthrough }),
   KubeAPIServerConfig: kind('v1.14', {
     ...component,
-    apiPort: whole.optional(),
+    apiPort: integer.optional(),
     certExtraSANs: texts.optional(),
     startupProbes: flag.optional(),
   }),
   KubeControllerManagerConfig: kind('v1.14', { ...component, enabled: flag.optional() }),
-  KubeSchedulerConfig: kind('v1.14', { ...component, enabled: flag.optional(), config: foreign.optional() }),
+  KubeSchedulerConfig: kind('v1.14', { ...component, enabled: flag.optional(), config: passthrough.optional() }),
   KubeProxyConfig: kind('v1.14', {
     enabled: flag.optional(),
     image: text,
     mode: text.optional(),
-    config: foreign.optional(),
+    config: passthrough.optional(),
     extraArgs,
-    resources: foreign.optional(),
+    resources: passthrough.optional(),
   }),
   KubeCoreDNSConfig: kind('v1.14', { enabled: flag.optional(), image: text.optional() }),
   KubeFlannelCNIConfig: kind('v1.14', {
     backendType: text.optional(),
-    backendPort: whole.optional(),
-    backendMTU: whole.optional(),
-    backendExtraConfig: foreign.optional(),
-    resources: foreign.optional(),
+    backendPort: integer.optional(),
+    backendMTU: integer.optional(),
+    backendExtraConfig: passthrough.optional(),
+    resources: passthrough.optional(),
     extraArgs: texts.optional(),
     kubeNetworkPoliciesEnabled: flag.optional(),
   }),
-  KubeAdmissionControlConfig: kind('v1.14', { name: text, configuration: foreign }),
-  KubeAuditPolicyConfig: kind('v1.14', { configuration: foreign }),
-  KubeAuthenticationConfig: kind('v1.14', { configuration: foreign }),
+  KubeAdmissionControlConfig: kind('v1.14', { name: text, configuration: passthrough }),
+  KubeAuditPolicyConfig: kind('v1.14', { configuration: passthrough }),
+  KubeAuthenticationConfig: kind('v1.14', { configuration: passthrough }),
   KubeAuthorizerConfig: kind('v1.14', {
     name: text,
     type: z.enum(['Node', 'RBAC', 'Webhook']),
-    webhook: foreign.optional(),
+    webhook: passthrough.optional(),
   }),
   KubeInlineManifestConfig: kind('v1.14', { name: text, manifest: text }),
   KubeExternalManifestConfig: kind('v1.14', { name: text, url: text, headers: textMap.optional() }),
-  KubeStaticPodConfig: kind('v1.14', { name: text, pod: foreign }),
-  KubeCredentialProviderConfig: kind('v1.14', { configuration: foreign }),
+  KubeStaticPodConfig: kind('v1.14', { name: text, pod: passthrough }),
+  KubeCredentialProviderConfig: kind('v1.14', { configuration: passthrough }),
   EtcdCAConfig: kind('v1.15', { issuingCA: issuingCA.optional(), acceptedCAs: texts.optional() }),
   EtcdMemberConfig: kind('v1.15', {
     image: text.optional(),

@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { duration, flag, kind, match, text, texts, whole } from './document-kind.ts';
+import { duration, flag, integer, kind, match, text, texts } from './document-kind.ts';
 
 const route = z.strictObject({
   /** Omitted for the default route. */
   destination: text.optional(),
   gateway: text.optional(),
   source: text.optional(),
-  metric: whole.optional(),
-  mtu: whole.optional(),
+  metric: integer.optional(),
+  mtu: integer.optional(),
   table: text.optional(),
 });
 
@@ -15,8 +15,8 @@ const route = z.strictObject({
 const link = {
   name: text,
   up: flag.optional(),
-  mtu: whole.optional(),
-  addresses: z.array(z.strictObject({ address: text, routePriority: whole.optional() })).optional(),
+  mtu: integer.optional(),
+  addresses: z.array(z.strictObject({ address: text, routePriority: integer.optional() })).optional(),
   routes: z.array(route).optional(),
   multicast: flag.optional(),
 };
@@ -24,7 +24,7 @@ const link = {
 const dhcp = {
   /** Name of the link. */
   name: text,
-  routeMetric: whole.optional(),
+  routeMetric: integer.optional(),
   ignoreHostname: flag.optional(),
   clientIdentifier: z.enum(['none', 'mac', 'duid']).optional(),
   duidRaw: text.optional(),
@@ -33,7 +33,7 @@ const dhcp = {
 const probe = {
   name: text,
   interval: duration.optional(),
-  failureThreshold: whole.optional(),
+  failureThreshold: integer.optional(),
   timeout: duration.optional(),
 };
 
@@ -50,12 +50,12 @@ const bond = {
     'balance-tlb',
     'balance-alb',
   ]),
-  miimon: whole.optional(),
-  updelay: whole.optional(),
-  downdelay: whole.optional(),
+  miimon: integer.optional(),
+  updelay: integer.optional(),
+  downdelay: integer.optional(),
   useCarrier: flag.optional(),
   xmitHashPolicy: z.enum(['layer2', 'layer3+4', 'layer2+3', 'encap2+3', 'encap3+4']).optional(),
-  arpInterval: whole.optional(),
+  arpInterval: integer.optional(),
   arpIpTargets: texts.optional(),
   nsIp6Targets: texts.optional(),
   arpValidate: z.enum(['none', 'active', 'backup', 'all', 'filter', 'filter-active', 'filter-backup']).optional(),
@@ -63,33 +63,33 @@ const bond = {
   lacpRate: z.enum(['slow', 'fast']).optional(),
   failOverMac: z.enum(['none', 'active', 'follow']).optional(),
   adSelect: z.enum(['stable', 'bandwidth', 'count']).optional(),
-  adActorSysPrio: whole.optional(),
-  adUserPortKey: whole.optional(),
+  adActorSysPrio: integer.optional(),
+  adUserPortKey: integer.optional(),
   adLACPActive: z.enum(['on', 'off']).optional(),
   primaryReselect: z.enum(['always', 'better', 'failure']).optional(),
-  resendIGMP: whole.optional(),
-  minLinks: whole.optional(),
-  lpInterval: whole.optional(),
-  packetsPerSlave: whole.optional(),
-  numPeerNotif: whole.optional(),
-  tlbLogicalLb: whole.optional(),
-  allSlavesActive: whole.optional(),
-  peerNotifDelay: whole.optional(),
-  missedMax: whole.optional(),
+  resendIGMP: integer.optional(),
+  minLinks: integer.optional(),
+  lpInterval: integer.optional(),
+  packetsPerSlave: integer.optional(),
+  numPeerNotif: integer.optional(),
+  tlbLogicalLb: integer.optional(),
+  allSlavesActive: integer.optional(),
+  peerNotifDelay: integer.optional(),
+  missedMax: integer.optional(),
 };
 
 const bgpNeighbor = z.strictObject({
   address: text.optional(),
   link: text.optional(),
-  peerASN: whole.optional(),
-  localASN: whole.optional(),
+  peerASN: integer.optional(),
+  localASN: integer.optional(),
   passive: flag.optional(),
   holdTime: duration.optional(),
   bfd: z
     .strictObject({
       transmitInterval: duration.optional(),
       receiveInterval: duration.optional(),
-      detectMultiplier: whole.optional(),
+      detectMultiplier: integer.optional(),
     })
     .optional(),
 });
@@ -100,7 +100,7 @@ export const networkKinds = {
   DummyLinkConfig: kind('v1.12', { ...link, hardwareAddr: text.optional() }),
   VLANConfig: kind('v1.12', {
     ...link,
-    vlanID: whole,
+    vlanID: integer,
     vlanMode: z.enum(['802.1q', '802.1ad']).optional(),
     parent: text,
   }),
@@ -117,8 +117,8 @@ export const networkKinds = {
   WireguardConfig: kind('v1.12', {
     ...link,
     privateKey: text,
-    listenPort: whole.optional(),
-    firewallMark: whole.optional(),
+    listenPort: integer.optional(),
+    firewallMark: integer.optional(),
     peers: z
       .array(
         z.strictObject({
@@ -137,8 +137,8 @@ export const networkKinds = {
     {
       name: text,
       features: z.record(z.string(), flag).optional(),
-      rings: z.record(z.string(), z.union([whole, flag])).optional(),
-      channels: z.record(z.string(), whole).optional(),
+      rings: z.record(z.string(), z.union([integer, flag])).optional(),
+      channels: z.record(z.string(), integer).optional(),
       wakeOnLan: texts.optional(),
     },
     { wakeOnLan: 'v1.12' },
@@ -148,7 +148,7 @@ export const networkKinds = {
   /** `name` is the VIP. */
   Layer2VIPConfig: kind('v1.12', { name: text, link: text }),
   HCloudVIPConfig: kind('v1.12', { name: text, link: text, apiToken: text }),
-  BlackholeRouteConfig: kind('v1.13', { name: text, metric: whole.optional() }),
+  BlackholeRouteConfig: kind('v1.13', { name: text, metric: integer.optional() }),
   RoutingRuleConfig: kind('v1.13', {
     name: text,
     src: text.optional(),
@@ -157,18 +157,18 @@ export const networkKinds = {
     action: text.optional(),
     iifName: text.optional(),
     oifName: text.optional(),
-    fwMark: whole.optional(),
-    fwMask: whole.optional(),
+    fwMark: integer.optional(),
+    fwMask: integer.optional(),
   }),
   BGPInstanceConfig: kind('v1.14', {
     name: text,
     vrf: text.optional(),
-    localASN: whole,
+    localASN: integer,
     routerID: text.optional(),
     routeSource: text.optional(),
     advertise: texts.optional(),
     multipath: flag.optional(),
-    maxPaths: whole.optional(),
+    maxPaths: integer.optional(),
     installRoutes: flag.optional(),
     importRoutes: z.array(z.strictObject({ bgpInstance: text, prefixes: texts })).optional(),
     neighbors: z.array(bgpNeighbor).optional(),
@@ -216,7 +216,7 @@ export const networkKinds = {
     advertiseKubernetesNetworks: flag.optional(),
     allowDownPeerBypass: flag.optional(),
     harvestExtraEndpoints: flag.optional(),
-    mtu: whole.optional(),
+    mtu: integer.optional(),
     filters: z.strictObject({ endpoints: texts.optional(), excludeAdvertisedNetworks: texts.optional() }).optional(),
   }),
   KubeSpanEndpointsConfig: kind('v1.11', { extraAnnouncedEndpoints: texts }),
@@ -226,7 +226,7 @@ export const networkKinds = {
     name: text,
     portSelector: z.strictObject({
       /** A port, or a range such as `8000-8010`. */
-      ports: z.array(z.union([whole, text])).optional(),
+      ports: z.array(z.union([integer, text])).optional(),
       protocol: z.enum(['tcp', 'udp', 'icmp', 'icmpv6']),
     }),
     ingress: z.array(z.strictObject({ subnet: text, except: text.optional() })).optional(),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { duration, flag, foreign, kind, match, text, textMap, texts, whole } from './document-kind.ts';
+import { duration, flag, integer, kind, match, passthrough, text, textMap, texts } from './document-kind.ts';
 
 /** System kinds: install, kernel, files, logging, trust, image registries and discovery. */
 export const nodeKinds = {
@@ -13,7 +13,7 @@ export const nodeKinds = {
   SysfsConfig: kind('v1.14', { params: textMap }),
   UdevRulesConfig: kind('v1.14', { rules: texts }),
   /** A file under /etc; `name` is relative to that directory. */
-  EtcFileConfig: kind('v1.14', { name: text, mode: whole.optional(), contents: text }),
+  EtcFileConfig: kind('v1.14', { name: text, mode: integer.optional(), contents: text }),
   EnvironmentConfig: kind('v1.13', { variables: textMap }),
   WatchdogTimerConfig: kind('v1.11', { device: text, timeout: duration.optional() }),
   OOMConfig: kind('v1.12', {
@@ -65,7 +65,7 @@ export const nodeKinds = {
     insecureSkipVerify: flag.optional(),
   }),
   CRICustomizationConfig: kind('v1.14', { name: text, content: text }),
-  CRIBaseRuntimeSpecConfig: kind('v1.14', { overrides: foreign }),
+  CRIBaseRuntimeSpecConfig: kind('v1.14', { overrides: passthrough }),
   ImageCacheConfig: kind('v1.14', { local: z.strictObject({ enabled: flag }) }),
   DiscoveryIdentityConfig: kind('v1.14', { clusterID: text, clusterSecret: text }),
   DiscoveryServiceConfig: kind('v1.14', { name: text, endpoint: text }),

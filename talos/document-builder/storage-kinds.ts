@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { duration, flag, kind, match, size, text, texts, whole } from './document-kind.ts';
+import { duration, flag, integer, kind, match, size, text, texts } from './document-kind.ts';
 
 const provisioning = z.strictObject({
   diskSelector: match.optional(),
@@ -9,13 +9,13 @@ const provisioning = z.strictObject({
 });
 
 const encryptionKey = z.strictObject({
-  slot: whole,
+  slot: integer,
   static: z.strictObject({ passphrase: text }).optional(),
   nodeID: z.strictObject({}).optional(),
   kms: z.strictObject({ endpoint: text }).optional(),
   tpm: z
     .strictObject({
-      options: z.strictObject({ pcrs: z.array(whole) }).optional(),
+      options: z.strictObject({ pcrs: z.array(integer) }).optional(),
       checkSecurebootStatusOnEnroll: flag.optional(),
     })
     .optional(),
@@ -26,16 +26,16 @@ const encryption = z.strictObject({
   provider: z.literal('luks2'),
   keys: z.array(encryptionKey),
   cipher: text.optional(),
-  keySize: whole.optional(),
-  blockSize: whole.optional(),
+  keySize: integer.optional(),
+  blockSize: integer.optional(),
   options: texts.optional(),
   allowDiscards: flag.optional(),
 });
 const encryptionSince = { 'encryption.allowDiscards': 'v1.14', 'encryption.keys.tpm.options': 'v1.12' } as const;
 
 /** Schedule for filesystem trim or scrub. */
-const care = z.strictObject({ enabled: flag.optional(), interval: duration.optional() });
-const careSince = { trim: 'v1.14', scrub: 'v1.14' } as const;
+const schedule = z.strictObject({ enabled: flag.optional(), interval: duration.optional() });
+const scheduleSince = { trim: 'v1.14', scrub: 'v1.14' } as const;
 
 const xfs = z.strictObject({ minAllocationGroupSize: size.optional() });
 const mount = { disableAccessTime: flag.optional(), secure: flag.optional() };
@@ -52,14 +52,14 @@ export const storageKinds = {
       filesystem: z.strictObject({ xfs: xfs.optional() }).optional(),
       encryption: encryption.optional(),
       mount: z.strictObject(mount).optional(),
-      trim: care.optional(),
-      scrub: care.optional(),
+      trim: schedule.optional(),
+      scrub: schedule.optional(),
     },
     {
       mount: 'v1.13',
       'mount.disableAccessTime': 'v1.14',
       filesystem: 'v1.14',
-      ...careSince,
+      ...scheduleSince,
       ...encryptionSince,
     },
   ),
@@ -79,15 +79,15 @@ export const storageKinds = {
         .optional(),
       encryption: encryption.optional(),
       mount: z.strictObject(mount).optional(),
-      trim: care.optional(),
-      scrub: care.optional(),
+      trim: schedule.optional(),
+      scrub: schedule.optional(),
     },
     {
       volumeType: 'v1.12',
       mount: 'v1.13',
       'filesystem.type=btrfs': 'v1.14',
       'filesystem.xfs': 'v1.14',
-      ...careSince,
+      ...scheduleSince,
       ...encryptionSince,
     },
   ),
@@ -100,10 +100,10 @@ export const storageKinds = {
       name: text,
       discovery: volumes,
       mount: z.strictObject({ ...mount, readOnly: flag.optional() }).optional(),
-      trim: care.optional(),
-      scrub: care.optional(),
+      trim: schedule.optional(),
+      scrub: schedule.optional(),
     },
-    { 'mount.disableAccessTime': 'v1.13', 'mount.secure': 'v1.13', ...careSince },
+    { 'mount.disableAccessTime': 'v1.13', 'mount.secure': 'v1.13', ...scheduleSince },
   ),
   ExternalVolumeConfig: kind('v1.13', {
     name: text,
@@ -111,13 +111,13 @@ export const storageKinds = {
     mount: z.strictObject({ ...mount, readOnly: flag.optional(), virtiofs: z.strictObject({ tag: text }) }),
   }),
   SwapVolumeConfig: kind('v1.11', { name: text, provisioning, encryption: encryption.optional() }, encryptionSince),
-  ZswapConfig: kind('v1.11', { maxPoolPercent: whole.optional(), shrinkerEnabled: flag.optional() }),
+  ZswapConfig: kind('v1.11', { maxPoolPercent: integer.optional(), shrinkerEnabled: flag.optional() }),
   LVMVolumeGroupConfig: kind('v1.14', { name: text, provisioning: volumes }),
   LVMLogicalVolumeConfig: kind('v1.14', {
     name: text,
     type: z.enum(['linear', 'raid0', 'raid1', 'raid10']),
-    mirrors: whole.optional(),
-    stripes: whole.optional(),
+    mirrors: integer.optional(),
+    stripes: integer.optional(),
     provisioning: z.strictObject({
       volumeGroup: text,
       minSize: size.optional(),

@@ -2,7 +2,7 @@ import { isMap, isScalar, isSeq, type Node, type Pair } from 'yaml';
 import { type ConfigDocument, type ConfigProblem, isAbsent, join, textOf, titleOf } from './config-document.ts';
 import { documentShape, fieldsOf } from './config-fields.ts';
 import type { Shape } from './field-shape.ts';
-import { hasSince, type TalosContract, talosContracts } from './talos-contract.ts';
+import { isContractAtLeast, type TalosContract, talosContracts } from './talos-contract.ts';
 
 /**
  * Finds what would stop this Talos minor from decoding a document: unknown keys, mistyped values and unsupported kinds.
@@ -18,13 +18,13 @@ export function checkFields(document: ConfigDocument, minor: TalosContract): Con
   if (shape !== undefined) checkNode(document.root, shape, '', { minor, refuse });
   else {
     const since = talosContracts.find((other) => documentShape(other, document.kind) !== undefined);
-    if (since !== undefined) refuse('', document.root, absence(document.kind, since, minor));
+    if (since !== undefined) refuse('', document.root, unsupportedKindMessage(document.kind, since, minor));
   }
   return problems;
 }
 
-const absence = (kind: string, since: TalosContract, minor: TalosContract): string =>
-  hasSince(minor, since)
+const unsupportedKindMessage = (kind: string, since: TalosContract, minor: TalosContract): string =>
+  isContractAtLeast(minor, since)
     ? `${kind} no longer exists in Talos ${minor}`
     : `${kind} requires Talos ${since}; this config is for ${minor}`;
 
@@ -69,7 +69,7 @@ function checkMapping(
   }
 }
 
-const forms: Readonly<Record<string, { pattern: RegExp; must: string }>> = {
+const scalarFormats: Readonly<Record<string, { pattern: RegExp; must: string }>> = {
   int: { pattern: /^[-+]?(\d[\d_]*|0b[01_]+|0o?[0-7_]+|0x[\da-fA-F_]+)$/, must: 'must be an integer' },
   float: { pattern: /^[-+]?(\.\d+|\d+(\.\d*)?([eE][-+]?\d+)?|\.inf)$|^\.nan$/i, must: 'must be a number' },
   bool: { pattern: /^(true|false|y|n|yes|no|on|off)$/i, must: 'must be true or false' },
@@ -84,7 +84,7 @@ function checkScalar(node: Node | null, shape: Shape & { kind: 'scalar' }, path:
     check.refuse(path, node, 'must be a single value');
     return;
   }
-  const form = shape.of === 'leaf' ? undefined : forms[shape.of];
+  const form = shape.of === 'leaf' ? undefined : scalarFormats[shape.of];
   // Talos reads a quoted number or boolean as a string.
   const isQuoted = node.type !== 'PLAIN' && shape.of !== 'duration';
   if (form !== undefined && (isQuoted || !form.pattern.test(textOf(node)))) check.refuse(path, node, form.must);

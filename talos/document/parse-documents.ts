@@ -17,7 +17,7 @@ export interface ParsedDocuments {
 }
 
 /** More than a real config needs, and low enough to stop exponential expansion. */
-const mostAliases = 1000;
+const maxAliases = 1000;
 
 /**
  * Splits a config or strategic merge patch into documents, and reports what would stop the Talos decoder
@@ -47,7 +47,7 @@ export function parseDocuments(text: string): ParsedDocuments {
       continue;
     }
     if (!expandAliases(source)) {
-      refuse(`has a recursive alias, or more than ${mostAliases} aliases`, root);
+      refuse(`has a recursive alias, or more than ${maxAliases} aliases`, root);
       continue;
     }
     const document = identify(root as YAMLMap<Node, Node | null>, source, lineOf);
@@ -87,7 +87,7 @@ function expandAliases(source: ConfigDocument['source']): boolean {
   const seen = { count: 0, isEndless: false };
   visit(source, {
     Alias: (_, alias, path) => {
-      if (++seen.count > mostAliases) return visit.BREAK;
+      if (++seen.count > maxAliases) return visit.BREAK;
       const target = isAlias(alias) ? alias.resolve(source) : undefined;
       if (target === undefined) return undefined;
       if (path.includes(target)) {
@@ -104,7 +104,7 @@ function expandAliases(source: ConfigDocument['source']): boolean {
       if ('anchor' in node) delete node.anchor;
     },
   });
-  return !seen.isEndless && seen.count <= mostAliases;
+  return !seen.isEndless && seen.count <= maxAliases;
 }
 
 const problem = (document: string, path: string, line: number | undefined, message: string): ConfigProblem => ({

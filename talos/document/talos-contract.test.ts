@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { contractOf, hasSince } from './talos-contract.ts';
+import { contractOf, isContractAtLeast } from './talos-contract.ts';
 
 describe('contractOf', () => {
   it('is the minor version of a release or pre-release', () => {
@@ -17,7 +17,7 @@ describe('contractOf', () => {
 });
 
 it('orders contracts by version', () => {
-  expect(hasSince('v1.12', 'v1.12')).toBe(true);
-  expect(hasSince('v1.14', 'v1.11')).toBe(true);
-  expect(hasSince('v1.11', 'v1.12')).toBe(false);
+  expect(isContractAtLeast('v1.12', 'v1.12')).toBe(true);
+  expect(isContractAtLeast('v1.14', 'v1.11')).toBe(true);
+  expect(isContractAtLeast('v1.11', 'v1.12')).toBe(false);
 });

@@ -30,5 +30,5 @@ export function findContract(version: string): TalosContract | undefined {
 }
 
 /** Whether `contract` is `since` or later. */
-export const hasSince = (contract: TalosContract, since: TalosContract): boolean =>
+export const isContractAtLeast = (contract: TalosContract, since: TalosContract): boolean =>
   talosContracts.indexOf(contract) >= talosContracts.indexOf(since);

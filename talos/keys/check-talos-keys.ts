@@ -1,7 +1,7 @@
 import type { Clock } from '../../core/ports.ts';
 import { clientExpired, clientUnusable, otherClusterKeys } from './certificates/pki-faults.ts';
 import { splitPem } from './certificates/split-pem.ts';
-import { type AuthorityCertificates, keyFits, readCertificate } from './secrets/check-secrets.ts';
+import { type CaCertificates, keyMatches, readCertificate } from './secrets/check-secrets.ts';
 import type { TalosKeys } from './talos-keys.ts';
 
 const clientAuth = '1.3.6.1.5.5.7.3.2';
@@ -14,12 +14,12 @@ const clientAuth = '1.3.6.1.5.5.7.3.2';
 export function checkTalosKeys(
   keys: TalosKeys,
   clock: Pick<Clock, 'now'>,
-  secrets?: Pick<AuthorityCertificates, 'osCa'>,
+  secrets?: Pick<CaCertificates, 'osCa'>,
 ): void {
   const refuse = (why: string) => clientUnusable({ why });
   const client = readCertificate(keys.cert);
   if (client === undefined) throw refuse('it cannot be parsed');
-  const fits = keyFits(client, keys.key);
+  const fits = keyMatches(client, keys.key);
   if (fits === undefined) throw refuse('its key cannot be parsed');
   if (!fits) throw refuse('its key does not match the certificate');
   const isSignedBy = (pem: string) =>

@@ -1,15 +1,15 @@
 import { isMap, isScalar, isSeq, type Node, Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
 import { nodeAt, pairOf, textOf } from '../document/config-document.ts';
-import { MergeRefusal } from './merge-refusal.ts';
+import { MergeError } from './merge-refusal.ts';
 import { resolvedKind } from './resolve-scalar.ts';
 
 /**
- * Applies a JSON patch (RFC 6902) to the main document, mutating `root`. Throws `MergeRefusal` with the location of the
+ * Applies a JSON patch (RFC 6902) to the main document, mutating `root`. Throws `MergeError` with the location of the
  * failing operation.
  */
 export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
   for (const [index, operation] of (operations.items as Node[]).entries()) {
-    const refuse = (message: string) => new MergeRefusal(`[${index}]`, operation, message);
+    const refuse = (message: string) => new MergeError(`[${index}]`, operation, message);
     if (!isMap(operation)) throw refuse('is not a JSON patch operation');
     const text = (key: string) => textOf(pairOf(operation, key)?.value);
     const target = { root, pointer: text('path'), refuse };
@@ -46,11 +46,11 @@ export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
 interface Target {
   readonly root: YAMLMap;
   readonly pointer: string;
-  readonly refuse: (message: string) => MergeRefusal;
+  readonly refuse: (message: string) => MergeError;
 }
 
 /** Resolves a JSON pointer to its parent node and last segment. */
-function holderOf({ root, pointer, refuse }: Target): { holder: Node; last: string } {
+function parentOf({ root, pointer, refuse }: Target): { holder: Node; last: string } {
   const parts = pointer.split('/').map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
   const last = parts.pop();
   if (parts.shift() !== '' || last === undefined) throw refuse('has a path that does not start with /');
@@ -67,7 +67,7 @@ function holderOf({ root, pointer, refuse }: Target): { holder: Node; last: stri
 }
 
 function slotOf(target: Target): { node: Node; set: (node: Node) => void } {
-  const { holder, last } = holderOf(target);
+  const { holder, last } = parentOf(target);
   if (isSeq(holder) && /^\d+$/.test(last) && Number(last) < holder.items.length) {
     const at = Number(last);
     return { node: holder.items[at] as Node, set: (node) => (holder.items[at] = node) };
@@ -78,7 +78,7 @@ function slotOf(target: Target): { node: Node; set: (node: Node) => void } {
 }
 
 function add(target: Target, node: Node): void {
-  const { holder, last } = holderOf(target);
+  const { holder, last } = parentOf(target);
   if (isSeq(holder)) {
     const at = last === '-' ? holder.items.length : Number(last);
     if (!(last === '-' || /^\d+$/.test(last)) || at > holder.items.length) {
@@ -93,7 +93,7 @@ function add(target: Target, node: Node): void {
 }
 
 function remove(target: Target): Node {
-  const { holder, last } = holderOf(target);
+  const { holder, last } = parentOf(target);
   const { node } = slotOf(target);
   if (isSeq(holder)) holder.items.splice(Number(last), 1);
   else if (isMap(holder))

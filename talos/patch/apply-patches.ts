@@ -2,11 +2,11 @@ import { isSeq, LineCounter, parseDocument, type YAMLSeq } from 'yaml';
 import { checkFields } from '../document/check-fields.ts';
 import { type ConfigDocument, type ConfigProblem, cloneMap, titleOf } from '../document/config-document.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { checkConflicts } from '../validate/check-conflicts.ts';
 import { applyJsonPatch } from './apply-json-patch.ts';
-import { MergeRefusal } from './merge-refusal.ts';
-import { takeDeletions } from './patch-deletions.ts';
+import { MergeError } from './merge-refusal.ts';
+import { extractDeletions } from './patch-deletions.ts';
 import { type PatchDocument, patchDocuments, renderDocuments } from './patch-documents.ts';
 import { type PatchProblem, patchRefused } from './patch-faults.ts';
 
@@ -45,13 +45,13 @@ export function tryPatches(
 ): { readonly patched: string; readonly problems: readonly PatchProblem[] } {
   const problems: PatchProblem[] = [];
   const base = parseDocuments(config);
-  problems.push(...base.problems.map((problem) => placed(problem, 'the config')));
+  problems.push(...base.problems.map((problem) => toPatchProblem(problem, 'the config')));
   problems.push(
     ...base.documents
       .flatMap((document) => checkFields(document, minor))
-      .map((problem) => placed(problem, 'the config')),
+      .map((problem) => toPatchProblem(problem, 'the config')),
   );
-  problems.push(...checkConflicts(base.documents, minor).map((problem) => placed(problem, 'the config')));
+  problems.push(...checkConflicts(base.documents, minor).map((problem) => toPatchProblem(problem, 'the config')));
   let documents = base.documents;
   for (const patch of order.flatMap((layer) => layers[layer] ?? [])) {
     const found: PatchProblem[] = [];
@@ -78,11 +78,11 @@ function applyPatch(
       problems.push({ place: { file, path: '' }, message });
       return config;
     }
-    const refusal = refusalOf(() => applyJsonPatch(main.root, json.operations));
+    const refusal = catchMergeError(() => applyJsonPatch(main.root, json.operations));
     if (refusal !== undefined)
       problems.push({ place: place(file, refusal.path, json.lineOf(refusal)), message: refusal.message });
     const checked = refusal === undefined ? checkFields(main, minor) : [];
-    problems.push(...checked.map((problem) => placed({ ...problem, line: 0 }, file)));
+    problems.push(...checked.map((problem) => toPatchProblem({ ...problem, line: 0 }, file)));
     return documents;
   }
   const patch = readPatch(text, file, minor, problems);
@@ -91,7 +91,8 @@ function applyPatch(
     const line = document.lineOf(refusal.at);
     problems.push({ place: place(file, refusal.path, line), message: `${titleOf(document)}: ${refusal.message}` });
   }
-  if (problems.length === 0) problems.push(...checkConflicts(patched, minor).map((problem) => placed(problem, file)));
+  if (problems.length === 0)
+    problems.push(...checkConflicts(patched, minor).map((problem) => toPatchProblem(problem, file)));
   return patched;
 }
 
@@ -102,24 +103,25 @@ function readPatch(
   problems: PatchProblem[],
 ): readonly PatchDocument[] {
   const parsed = parseDocuments(text);
-  problems.push(...parsed.problems.map((problem) => placed(problem, file)));
+  problems.push(...parsed.problems.map((problem) => toPatchProblem(problem, file)));
   // Since 1.14, Talos checks only the patched result for conflicts.
-  if (!hasSince(minor, 'v1.14'))
-    problems.push(...checkConflicts(parsed.documents, minor).map((problem) => placed(problem, file)));
+  if (!isContractAtLeast(minor, 'v1.14'))
+    problems.push(...checkConflicts(parsed.documents, minor).map((problem) => toPatchProblem(problem, file)));
   if (parsed.documents.length === 0 && parsed.problems.length === 0) {
     problems.push({ place: { file, path: '' }, message: 'contains no documents' });
   }
   return parsed.documents.flatMap((document) => {
-    let deletions: ReturnType<typeof takeDeletions> | undefined;
-    const refusal = refusalOf(() => {
-      deletions = takeDeletions(document.root);
+    let deletions: ReturnType<typeof extractDeletions> | undefined;
+    const refusal = catchMergeError(() => {
+      deletions = extractDeletions(document.root);
     });
     if (refusal !== undefined) {
       const line = document.lineOf(refusal.at);
       problems.push({ place: place(file, refusal.path, line), message: `${titleOf(document)}: ${refusal.message}` });
     }
     if (deletions === undefined) return [];
-    if (!deletions.isEmpty) problems.push(...checkFields(document, minor).map((problem) => placed(problem, file)));
+    if (!deletions.isEmpty)
+      problems.push(...checkFields(document, minor).map((problem) => toPatchProblem(problem, file)));
     return [{ ...document, ...deletions }];
   });
 }
@@ -127,20 +129,20 @@ function readPatch(
 /** Returns the operations if the text is a list, which makes it a JSON patch. */
 function jsonPatchOf(
   text: string,
-): { operations: YAMLSeq; lineOf: (at: MergeRefusal) => number | undefined } | undefined {
+): { operations: YAMLSeq; lineOf: (at: MergeError) => number | undefined } | undefined {
   const lines = new LineCounter();
   const { contents, errors } = parseDocument(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
   if (errors.length > 0 || !isSeq(contents)) return undefined;
-  const lineOf = ({ at }: MergeRefusal) => (at?.range ? lines.linePos(at.range[0]).line : undefined);
+  const lineOf = ({ at }: MergeError) => (at?.range ? lines.linePos(at.range[0]).line : undefined);
   return { operations: contents, lineOf };
 }
 
-function refusalOf(change: () => void): MergeRefusal | undefined {
+function catchMergeError(change: () => void): MergeError | undefined {
   try {
     change();
     return undefined;
   } catch (thrown) {
-    if (thrown instanceof MergeRefusal) return thrown;
+    if (thrown instanceof MergeError) return thrown;
     throw thrown;
   }
 }
@@ -151,7 +153,7 @@ const place = (file: string, path: string, line: number | undefined) => ({
   ...(line === undefined || line === 0 ? {} : { line }),
 });
 
-const placed = ({ document, path, line, message }: ConfigProblem, file: string): PatchProblem => ({
+const toPatchProblem = ({ document, path, line, message }: ConfigProblem, file: string): PatchProblem => ({
   place: place(file, path, line),
   message: `${document}: ${message}`,
 });

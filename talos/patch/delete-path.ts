@@ -2,8 +2,8 @@ import { isMap, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
 import { pairOf, textOf, valueOf } from '../document/config-document.ts';
 import { fieldsOf } from '../document/config-fields.ts';
 import type { Shape } from '../document/field-shape.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
-import { MergeRefusal } from './merge-refusal.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
+import { MergeError } from './merge-refusal.ts';
 import { type Deletion, renderKeys } from './patch-deletions.ts';
 
 /**
@@ -12,7 +12,7 @@ import { type Deletion, renderKeys } from './patch-deletions.ts';
  */
 export function deletePath(root: YAMLMap, deletion: Deletion, shape: Shape, minor: TalosContract): void {
   const { path, item, at } = deletion;
-  const absent = () => new MergeRefusal(renderKeys(path), at, 'lookup failed: there is nothing to delete');
+  const absent = () => new MergeError(renderKeys(path), at, 'lookup failed: there is nothing to delete');
   let node: Node | undefined = root;
   let inside: Shape | undefined = shape;
   for (const [depth, key] of path.entries()) {
@@ -41,7 +41,7 @@ function shapeOf(shape: Shape, key: string, minor: TalosContract): Shape | undef
   if (shape.kind === 'mapping') {
     const fields = fieldsOf(minor, shape.type);
     // Talos 1.11 does not descend into free-form mappings.
-    return fields.get(key) ?? (hasSince(minor, 'v1.12') ? fields.get('*') : undefined);
+    return fields.get(key) ?? (isContractAtLeast(minor, 'v1.12') ? fields.get('*') : undefined);
   }
   return shape.kind === 'scalar' && shape.of === 'any' ? shape : undefined;
 }

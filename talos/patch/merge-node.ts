@@ -2,10 +2,10 @@ import { isMap, isSeq, type Node, type Pair, YAMLMap, YAMLSeq } from 'yaml';
 import { cloneMap, isAbsent, join, textOf, valueOf } from '../document/config-document.ts';
 import { fieldsOf } from '../document/config-fields.ts';
 import type { ListShape, MappingShape, ScalarShape, Shape, TableShape } from '../document/field-shape.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
-import { MergeRefusal } from './merge-refusal.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
+import { MergeError } from './merge-refusal.ts';
 import {
-  isAlwaysTaken,
+  isAlwaysOverwritten,
   isKeyPair,
   isUnmergeable,
   isZero,
@@ -14,12 +14,12 @@ import {
   mergeSize,
   mergeUrls,
 } from './merge-rules.ts';
-import { plain, put } from './put-value.ts';
+import { createScalar, put } from './put-value.ts';
 import { resolvedKind } from './resolve-scalar.ts';
 
 /**
  * Implements the Talos strategic merge (pkg/machinery/config/merge), mutating `left`. The rules depend on each value's
- * Go type, which `shape` describes. Throws `MergeRefusal` where Talos would fail.
+ * Go type, which `shape` describes. Throws `MergeError` where Talos would fail.
  */
 export function mergeMapping(
   left: YAMLMap,
@@ -79,10 +79,10 @@ function mergeField(
 function mergePresent(left: Node | undefined, right: Node, shape: Shape, minor: TalosContract, path: string): Node {
   if (shape.kind === 'scalar') return mergeScalar(left, right, shape, minor, path) ?? right;
   if (shape.kind === 'list') {
-    if (!isSeq(right)) throw new MergeRefusal(path, right, 'is not a list');
+    if (!isSeq(right)) throw new MergeError(path, right, 'is not a list');
     return mergeLists(isSeq(left) ? left : undefined, right, shape, minor, path);
   }
-  if (!isMap(right)) throw new MergeRefusal(path, right, 'is not a mapping');
+  if (!isMap(right)) throw new MergeError(path, right, 'is not a mapping');
   if (shape.isReplaced) return right.items.length === 0 && left !== undefined ? left : right;
   if (!isMap(left)) return right;
   if (shape.kind === 'mapping') mergeMapping(left, right, shape, minor, path);
@@ -99,9 +99,9 @@ function mergeTable(left: YAMLMap, right: YAMLMap, shape: TableShape, minor: Tal
     } else if (!isAbsent(pair.value) && pair.value !== null) {
       put(left, right, key, mergePresent(old, pair.value, shape.item, minor, join(path, key)));
     } else if (shape.item.kind === 'scalar' && shape.item.of === 'any') {
-      throw new MergeRefusal(join(path, key), pair.value ?? right, 'is null where the config has a value');
+      throw new MergeError(join(path, key), pair.value ?? right, 'is null where the config has a value');
     } else if (shape.item.kind === 'scalar' && shape.item.of === 'bool') {
-      put(left, right, key, plain('false'));
+      put(left, right, key, createScalar('false'));
     }
   }
 }
@@ -157,9 +157,9 @@ function mergeScalar(
   path: string,
 ): Node | undefined {
   const { of, name, isOptional } = shape;
-  if (of === 'leaf' && isAlwaysTaken(name)) return right;
+  if (of === 'leaf' && isAlwaysOverwritten(name)) return right;
   if (of === 'leaf' && isUnmergeable(name) && (!isOptional || (left !== undefined && right !== undefined))) {
-    throw new MergeRefusal(path, right, 'has a type that Talos cannot patch; delete its parent and add it again');
+    throw new MergeError(path, right, 'has a type that Talos cannot patch; delete its parent and add it again');
   }
   if (right === undefined) return of === 'bool' && !isOptional ? undefined : left;
   if (left === undefined) return right;
@@ -167,26 +167,22 @@ function mergeScalar(
   if (name === 'Size') return mergeSize(left, right);
   if (name === 'URL' || name === 'Endpoint') return mergeUrl(left, right, path);
   if (of === 'leaf') return textOf(right) === '' ? left : right;
-  const overwrites = isOptional && hasSince(minor, 'v1.12');
+  const overwrites = isOptional && isContractAtLeast(minor, 'v1.12');
   return !overwrites && isZero(right, of, name) ? left : right;
 }
 
 function mergeUrl(left: Node, right: Node, path: string): Node {
   const merged = mergeUrls(textOf(left), textOf(right));
   if (merged === undefined)
-    throw new MergeRefusal(
-      path,
-      right,
-      'cannot be merged: the URLs in the patch and in the config both contain a user',
-    );
-  return plain(merged);
+    throw new MergeError(path, right, 'cannot be merged: the URLs in the patch and in the config both contain a user');
+  return createScalar(merged);
 }
 
 /** Merges an untyped value. Talos uses its runtime type and rejects a change of type. */
 function mergeAny(left: Node, right: Node, minor: TalosContract, path: string): Node {
   const kind = resolvedKind(right);
   if (kind !== resolvedKind(left)) {
-    throw new MergeRefusal(path, right, `has type ${kind}, but the config has type ${resolvedKind(left)}`);
+    throw new MergeError(path, right, `has type ${kind}, but the config has type ${resolvedKind(left)}`);
   }
   if (kind === 'mapping') return mergePresent(left, right, { ...table, item: anything }, minor, path);
   if (kind === 'list') return mergePresent(left, right, { ...plainList, item: anything }, minor, path);

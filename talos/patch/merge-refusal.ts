@@ -1,7 +1,7 @@
 import type { Node } from 'yaml';
 
 /** A patch that cannot be merged, with the location in the patch and the reason. */
-export class MergeRefusal extends Error {
+export class MergeError extends Error {
   override readonly name = 'MergeRefusal';
   readonly path: string;
   readonly at: Node | undefined;

@@ -40,11 +40,11 @@ function selectorKey(item: Node): string | undefined {
 }
 
 /** Types that Talos overwrites with the patch's value even if the patch omits it. */
-const alwaysTaken = new Set(['ByteSize!', 'PercentageSize!', 'Expression!']);
+const alwaysOverwritten = new Set(['ByteSize!', 'PercentageSize!', 'Expression!']);
 /** Types that Talos cannot merge. It fails as soon as both sides have the enclosing mapping. */
 const unmergeable = new Set(['Prefix', 'Addr', 'AddrPort', 'InstallDiskSizeMatcher', 'PortRange']);
 
-export const isAlwaysTaken = (form: string | undefined): boolean => alwaysTaken.has(form ?? '');
+export const isAlwaysOverwritten = (form: string | undefined): boolean => alwaysOverwritten.has(form ?? '');
 export const isUnmergeable = (form: string | undefined): boolean => unmergeable.has(form ?? '');
 
 /** Types whose fields are always overwritten: any that a patch omits become empty. */

@@ -2,10 +2,10 @@ import { type Document, Scalar, type YAMLMap } from 'yaml';
 import { type ConfigDocument, identityOf, mainKeys, pairOf, titleOf } from '../document/config-document.ts';
 import { documentShape } from '../document/config-fields.ts';
 import type { MappingShape, Shape } from '../document/field-shape.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { deletePath } from './delete-path.ts';
 import { mergeMapping, mergeUnknown } from './merge-node.ts';
-import { MergeRefusal } from './merge-refusal.ts';
+import { MergeError } from './merge-refusal.ts';
 import type { Deletion } from './patch-deletions.ts';
 
 /** One document of a strategic merge patch, with its deletions extracted. */
@@ -16,9 +16,9 @@ export interface PatchDocument extends ConfigDocument {
 }
 
 /** A merge error and the patch document that caused it. */
-export interface Refusal {
+export interface DocumentMergeError {
   readonly document: PatchDocument;
-  readonly refusal: MergeRefusal;
+  readonly refusal: MergeError;
 }
 
 /**
@@ -30,16 +30,16 @@ export function patchDocuments(
   config: readonly ConfigDocument[],
   patch: readonly PatchDocument[],
   minor: TalosContract,
-): { documents: readonly ConfigDocument[]; refusals: readonly Refusal[] } {
+): { documents: readonly ConfigDocument[]; refusals: readonly DocumentMergeError[] } {
   const documents = [...config];
-  const refusals: Refusal[] = [];
+  const refusals: DocumentMergeError[] = [];
   // Talos patches the main document first, and places it first.
   const ordered = [...patch.filter(({ kind }) => kind === ''), ...patch.filter(({ kind }) => kind !== '')];
   for (const document of ordered) {
     try {
       patchOne(documents, document, minor);
     } catch (thrown) {
-      if (!(thrown instanceof MergeRefusal)) throw thrown;
+      if (!(thrown instanceof MergeError)) throw thrown;
       refusals.push({ document, refusal: thrown });
     }
   }
@@ -52,13 +52,13 @@ function patchOne(documents: ConfigDocument[], patch: PatchDocument, minor: Talo
   const shape = documentShape(minor, patch.kind);
   for (const deletion of patch.deletions) {
     if (found === undefined) {
-      if (hasSince(minor, 'v1.14')) continue;
-      throw new MergeRefusal('', deletion.at, `lookup failed: the config has no ${titleOf(patch)} to delete from`);
+      if (isContractAtLeast(minor, 'v1.14')) continue;
+      throw new MergeError('', deletion.at, `lookup failed: the config has no ${titleOf(patch)} to delete from`);
     }
     if (deletion.path.length > 0) {
       deletePath(found.root, deletion, shape ?? unknown, minor);
     } else if (found.kind === '') {
-      throw new MergeRefusal('', deletion.at, "can't delete the root of the main document");
+      throw new MergeError('', deletion.at, "can't delete the root of the main document");
     } else {
       documents.splice(at, 1);
     }

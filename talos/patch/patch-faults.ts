@@ -1,7 +1,7 @@
-import { defineFault, type Place } from '../../core/fault.ts';
+import { defineFault, type SourceLocation } from '../../core/fault.ts';
 
 export interface PatchProblem {
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** The patch document and its problem. */
   readonly message: string;
 }
@@ -16,5 +16,5 @@ export const patchRefused = defineFault<{ problems: readonly PatchProblem[] }>('
   remedy: () => 'Fix the listed errors in the patches and run the command again.',
 });
 
-const at = ({ file, line, path }: Place): string =>
+const at = ({ file, line, path }: SourceLocation): string =>
   `${file}${line === undefined ? '' : `:${line}`}${path === '' ? '' : ` ${path}`}`;

@@ -2,7 +2,7 @@ import { type Node, Scalar, type YAMLMap } from 'yaml';
 import { isAbsent, pairOf } from '../document/config-document.ts';
 
 /** Creates a scalar, quoted only if its text needs it. */
-export const plain = (text: string): Node => {
+export const createScalar = (text: string): Node => {
   const scalar = new Scalar(text);
   scalar.type = /^[\w./:@%?&=~-]+$/.test(text) ? 'PLAIN' : 'QUOTE_DOUBLE';
   return scalar;

@@ -6,7 +6,7 @@ import { isPresent, type TypedResource } from '../client/resources/typed-resourc
 type ExtensionStatus = TypedResource<z.output<typeof resourceKinds.extensionStatuses.spec>>;
 
 /** Entries in the extension list that are imager metadata, not extensions. */
-const notes: ReadonlySet<string> = new Set(['schematic', 'modules.dep']);
+const pseudoExtensions: ReadonlySet<string> = new Set(['schematic', 'modules.dep']);
 
 /**
  * Derives the running image from `ExtensionStatuses.runtime.talos.dev`. Image Factory images include a pseudo-extension
@@ -21,7 +21,7 @@ export function imageOf(statuses: readonly ExtensionStatus[]): TalosImage {
   const schematic = named.find(({ name }) => name === 'schematic')?.version;
   return {
     ...(schematic === undefined || schematic === '' ? {} : { schematic }),
-    extensions: named.map(({ name }) => name).filter((name) => !notes.has(name)),
+    extensions: named.map(({ name }) => name).filter((name) => !pseudoExtensions.has(name)),
   };
 }
 

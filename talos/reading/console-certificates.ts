@@ -1,7 +1,7 @@
 import { isFingerprint } from '../../core/values/fingerprint.ts';
 
 /** Longer than any line in which Talos logs a fingerprint. */
-const longestLine = 4_096;
+const maxLineLength = 4_096;
 
 /**
  * Matches only the line in which Talos logs its certificate. A hostname or domain from a rogue DHCP server is also
@@ -22,7 +22,7 @@ export class ConsoleCertificates {
     const known = this.#rest + text;
     for (const [, fingerprint = ''] of known.matchAll(issued))
       if (isFingerprint(fingerprint)) this.#seen.add(fingerprint);
-    this.#rest = known.slice(-longestLine);
+    this.#rest = known.slice(-maxLineLength);
   }
 
   get all(): readonly string[] {

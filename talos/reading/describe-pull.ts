@@ -1,6 +1,6 @@
 import type { TalosClient } from '../client/talos-client.ts';
 import type { CallOptions } from '../wire/call-end.ts';
-import { renderWork, WorkLog } from './work-log.ts';
+import { ActivityLog, renderBootActivity } from './work-log.ts';
 
 /**
  * Describes the image pull of a service. Talos reports a service as Preparing during the pull, and only the kernel log
@@ -11,8 +11,8 @@ export async function describePull(
   service: 'etcd' | 'kubelet',
   options: CallOptions,
 ): Promise<string | undefined> {
-  const log = new WorkLog();
+  const log = new ActivityLog();
   await log.listen(client.dmesg({}, options)).catch(() => undefined);
   const work = log.pullOf(`/${service}:`);
-  return work === undefined ? undefined : renderWork(work);
+  return work === undefined ? undefined : renderBootActivity(work);
 }

@@ -4,11 +4,11 @@ import { millis } from '../../core/values/millis.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { connectTalos } from '../client/talos-client.ts';
 import { ListResponseSchema, type State } from '../gen/cosi/resource/state_pb.ts';
-import { type CertificateAndKey, createAuthority } from '../keys/certificates/certificate.ts';
+import { type CertificateAndKey, createCa } from '../keys/certificates/certificate.ts';
 import { observeTalos } from '../testing/observe-talos.ts';
 import { serveTalos, type TalosServer } from '../testing/serve-talos.ts';
 import { trueRandom } from '../testing/true-random.ts';
-import { AnswerBudget } from '../wire/answer-budget.ts';
+import { ResponseBudget } from '../wire/answer-budget.ts';
 import type { GrpcHandlers } from '../wire/grpc-service.ts';
 
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
@@ -16,7 +16,7 @@ let authority: CertificateAndKey;
 let server: TalosServer | undefined;
 
 beforeAll(async () => {
-  authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, { clock, random: trueRandom });
+  authority = await createCa({ kind: 'ed25519', organization: 'talos' }, { clock, random: trueRandom });
 });
 afterEach(() => server?.close());
 
@@ -56,7 +56,7 @@ describe('an untrusted machine in maintenance mode', () => {
     };
     server = await serveTalos({ authority, demandsClientCertificate: false, clock, state: { list: dripping } });
     const client = connectTalos({ address: '127.0.0.1', port: server.port });
-    const options = { budget: new AnswerBudget(), deadline: millis(200) };
+    const options = { budget: new ResponseBudget(), deadline: millis(200) };
     await expect(client.cosiList({ namespace: 'runtime', type: 'Disks.block.talos.dev' }, options)).rejects.toThrow(
       /no answer in time/,
     );

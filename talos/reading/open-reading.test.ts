@@ -4,13 +4,13 @@ import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { FileInfoSchema } from '../gen/machine/file_pb.ts';
-import { type CertificateAndKey, createAuthority } from '../keys/certificates/certificate.ts';
+import { type CertificateAndKey, createCa } from '../keys/certificates/certificate.ts';
 import { createAdminKeys } from '../keys/certificates/client-certificate.ts';
 import { observeTalos } from '../testing/observe-talos.ts';
 import { type ServedResource, serveTalos, type TalosServer, type TalosServerOptions } from '../testing/serve-talos.ts';
 import { trueRandom } from '../testing/true-random.ts';
 import { probeTalosMode } from '../wire/probe-talos-mode.ts';
-import { openReading } from './open-reading.ts';
+import { openTalosReader } from './open-reading.ts';
 
 /** OpenSSL validates certificates against the real clock. */
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
@@ -70,7 +70,7 @@ const aMachine: readonly ServedResource[] = [
   },
 ];
 
-describe('openReading', () => {
+describe('openTalosReader', () => {
   let authority: CertificateAndKey;
   let servers: (TalosServer | Server)[] = [];
   const serve = async (options: Partial<TalosServerOptions>) => {
@@ -99,7 +99,7 @@ describe('openReading', () => {
   };
 
   beforeAll(async () => {
-    authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+    authority = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
   });
   afterEach(() => {
     for (const server of servers) server.close();
@@ -311,7 +311,7 @@ describe('openReading', () => {
 
   it('reads a machine in maintenance mode even if credentials are given', async () => {
     const keys = await createAdminKeys({ osCa: authority }, ports);
-    const other = await createAuthority({ kind: 'ed25519' }, ports);
+    const other = await createCa({ kind: 'ed25519' }, ports);
     const target = await serve({ authority: other });
     expect(await observeTalos({ ...target, keys })).toMatchObject({ mode: 'maintenance' });
   });
@@ -319,7 +319,7 @@ describe('openReading', () => {
   it('reports a configured machine as foreign if the credentials are missing or wrong', async () => {
     const target = await serve({ demandsClientCertificate: true });
     await expect(observeTalos(target)).rejects.toMatchObject({ code: 'talos/configured-by-others', kind: 'operator' });
-    const other = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+    const other = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     const keys = await createAdminKeys({ osCa: other }, ports);
     await expect(observeTalos({ ...target, keys })).rejects.toMatchObject({ code: 'talos/foreign-certificate' });
   });
@@ -339,7 +339,7 @@ describe('openReading', () => {
     const ports = [await serve({}), await serve({})].map((one) => one.port);
     let now = ports[0] ?? 0;
     const port = await relay(() => now);
-    const reading = await openReading({ address, port }, {});
+    const reading = await openTalosReader({ address, port }, {});
     const first = await reading.read(undefined, {});
     expect(await reading.read(first, {})).toEqual(first);
     now = ports[1] ?? 0;

@@ -3,7 +3,7 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import { resourceKinds } from '../client/resources/resource-kinds.ts';
 import { listPresent } from '../client/resources/typed-resources.ts';
 import { connectTalos, type TalosClient } from '../client/talos-client.ts';
-import { AnswerBudget } from '../wire/answer-budget.ts';
+import { ResponseBudget } from '../wire/answer-budget.ts';
 import { hostAndPort, type TalosTarget } from '../wire/open-channel.ts';
 import { probeCertificate } from '../wire/probe-certificate.ts';
 import { probeTalosMode } from '../wire/probe-talos-mode.ts';
@@ -11,7 +11,7 @@ import { talosConfiguredByOthers, talosUnreachable } from '../wire/talos-faults.
 import { readMachine } from './read-machine.ts';
 
 /** A connection for repeatedly reading a machine whose mode is known. */
-export interface TalosReading {
+export interface TalosReader {
   /**
    * Reads the machine. Facts that are constant within a boot are reused from `before` if it is from the same boot.
    * After any fault, discard this connection: a machine whose mode or certificate changed needs a new one.
@@ -28,31 +28,31 @@ export interface TalosReading {
  * `talos/configured-by-others` if a certificate is required and there are no credentials, and
  * `talos/foreign-certificate` if the machine belongs to another cluster.
  */
-export async function openReading(target: TalosTarget, options: { signal?: AbortSignal }): Promise<TalosReading> {
+export async function openTalosReader(target: TalosTarget, options: { signal?: AbortSignal }): Promise<TalosReader> {
   const { keys, ...where } = target;
   const mode = await probeTalosMode(where, options);
   if (mode === 'configured' && keys === undefined) throw talosConfiguredByOthers({ at: hostAndPort(where) });
   // A machine in maintenance mode cannot be authenticated, but pinning ties all reads to the certificate it presented.
-  const shown = mode === 'maintenance' ? await probeCertificate(where, options) : undefined;
+  const presented = mode === 'maintenance' ? await probeCertificate(where, options) : undefined;
   const client = connectTalos({
     ...where,
-    ...(shown === undefined ? {} : { pinned: shown.pem }),
+    ...(presented === undefined ? {} : { pinned: presented.pem }),
     ...(mode === 'configured' && keys !== undefined ? { keys } : {}),
   });
-  const identity = shown === undefined ? {} : { fingerprint: shown.fingerprint };
+  const identity = presented === undefined ? {} : { fingerprint: presented.fingerprint };
   let isFresh = true;
   /** Probes the certificate again: a connection outlives it, and another machine may have taken over the address. */
-  const ensureShown = async (readOptions: { signal?: AbortSignal }) => {
-    const isKnown = isFresh || shown === undefined;
+  const assertSameCertificate = async (readOptions: { signal?: AbortSignal }) => {
+    const isKnown = isFresh || presented === undefined;
     isFresh = false;
-    if (isKnown || (await probeCertificate(where, readOptions)).fingerprint === shown.fingerprint) return;
+    if (isKnown || (await probeCertificate(where, readOptions)).fingerprint === presented.fingerprint) return;
     throw talosUnreachable({ at: hostAndPort(where), call: 'a resource read', reason: 'its certificate changed' });
   };
   return {
     async read(before, readOptions) {
-      await ensureShown(readOptions);
+      await assertSameCertificate(readOptions);
       try {
-        const bounded = mode === 'maintenance' ? { ...readOptions, budget: new AnswerBudget() } : readOptions;
+        const bounded = mode === 'maintenance' ? { ...readOptions, budget: new ResponseBudget() } : readOptions;
         const [machine, meta] = await Promise.all([
           readMachine(client, before, bounded),
           mode === 'maintenance' ? readMeta(client, bounded) : {},

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decodeEfiText, isOtherNext } from './read-boot-entries.ts';
+import { decodeEfiText, nextBootEntryDiffers } from './read-boot-entries.ts';
 
 describe('decodeEfiText', () => {
   it('decodes the name after the attributes of an EFI variable', () => {
@@ -8,9 +8,9 @@ describe('decodeEfiText', () => {
   });
 });
 
-describe('isOtherNext', () => {
+describe('nextBootEntryDiffers', () => {
   it('reports no difference if either entry is unknown', () => {
-    expect(isOtherNext({ booted: 'Talos-v1.13.8.efi' })).toBe(false);
-    expect(isOtherNext({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.9.efi' })).toBe(true);
+    expect(nextBootEntryDiffers({ booted: 'Talos-v1.13.8.efi' })).toBe(false);
+    expect(nextBootEntryDiffers({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.9.efi' })).toBe(true);
   });
 });

@@ -55,5 +55,5 @@ export const decodeEfiText = (variable: Uint8Array): string =>
   Buffer.from(variable.subarray(4)).toString('utf16le').replace(/\0.*$/s, '');
 
 /** Whether the next boot entry differs from the running one. Ignores case, which firmware may change. */
-export const isOtherNext = ({ booted, next }: BootEntries): boolean =>
+export const nextBootEntryDiffers = ({ booted, next }: BootEntries): boolean =>
   booted !== undefined && next !== undefined && booted.toLowerCase() !== next.toLowerCase();

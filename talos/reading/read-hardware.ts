@@ -21,7 +21,7 @@ export interface HardwareReading {
 }
 
 /** Fault codes that concern the connection rather than an individual request. */
-export const ofTheConnection: ReadonlySet<string> = new Set([
+export const connectionFaultCodes: ReadonlySet<string> = new Set([
   'talos/unreachable',
   'talos/cancelled',
   'talos/stream-cut',
@@ -48,7 +48,7 @@ export async function readHardware(
       if (found === undefined) unknown.push({ fact, why: absent });
       return found;
     } catch (thrown) {
-      if (!(thrown instanceof Fault) || ofTheConnection.has(thrown.code)) throw thrown;
+      if (!(thrown instanceof Fault) || connectionFaultCodes.has(thrown.code)) throw thrown;
       unknown.push({ fact, why: thrown.message, ...(thrown.kind === 'environment' ? { mayPass: true } : {}) });
       return undefined;
     }
@@ -75,7 +75,7 @@ export async function readHardware(
       'Talos lists no extensions',
     ),
     list(kinds.bootedEntries).catch((thrown: unknown) => {
-      if (!(thrown instanceof Fault) || ofTheConnection.has(thrown.code)) throw thrown;
+      if (!(thrown instanceof Fault) || connectionFaultCodes.has(thrown.code)) throw thrown;
       return undefined;
     }),
   ]);

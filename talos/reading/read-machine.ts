@@ -1,12 +1,12 @@
 import type { z } from 'zod';
 import type { Disk, Link, SystemInformation, TalosObservation } from '../../core/machines/machine.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
-import { contentsOf, leftoversOn, renderContent } from '../client/resources/disk-signatures.ts';
+import { diskContentsOf, leftoversOn, renderContent } from '../client/resources/disk-signatures.ts';
 import { resourceKinds as kinds, type TypedKind } from '../client/resources/resource-kinds.ts';
 import { isPresent, listPresent, listTyped, type TypedResource } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
 import type { CallOptions } from '../wire/call-end.ts';
-import { talosGarbled, talosNotSupported } from '../wire/talos-faults.ts';
+import { talosInvalidResponse, talosNotSupported } from '../wire/talos-faults.ts';
 import { layoutOf } from './disk-layout.ts';
 import { readHardware, systemOf } from './read-hardware.ts';
 import { stageOf } from './read-stage.ts';
@@ -28,8 +28,8 @@ export async function readMachine(
     list(kinds.systemInformations),
     list(kinds.linkStatuses),
     list(kinds.addressStatuses),
-    listEvery(client, kinds.disks, options),
-    listEvery(client, kinds.blockDevices, options),
+    readAllRequired(client, kinds.disks, options),
+    readAllRequired(client, kinds.blockDevices, options),
     list(kinds.discoveredVolumes),
     readAll(client, kinds.systemDisks, options),
     list(kinds.machineStatuses),
@@ -47,12 +47,14 @@ export async function readMachine(
     ...(spec.parent === undefined ? {} : { parent: spec.parent }),
     ...(spec.partition_label === undefined ? {} : { partitionLabel: spec.partition_label }),
   }));
-  const held = devices.map(({ id, spec: { parent, secondaries } }) => ({
+  const blockDevices = devices.map(({ id, spec: { parent, secondaries } }) => ({
     id,
     secondaries,
     ...(parent === undefined || parent === '' ? {} : { parent }),
   }));
-  const real = disks.filter(isDisk).map((resource) => ({ resource, contents: contentsOf(resource.id, found, held) }));
+  const real = disks
+    .filter(isDisk)
+    .map((resource) => ({ resource, contents: diskContentsOf(resource.id, found, blockDevices) }));
   return {
     ...stage,
     bootMark,
@@ -98,7 +100,7 @@ async function inventoryOf(
 }
 
 /** Like `readAll`, for a kind that every Talos version has. Throws `talos/not-supported` otherwise. */
-async function listEvery<Spec extends z.ZodType>(
+async function readAllRequired<Spec extends z.ZodType>(
   client: TalosClient,
   kind: TypedKind<Spec>,
   options: CallOptions,
@@ -121,7 +123,7 @@ async function readAll<Spec extends z.ZodType>(
   if (listed.kind === 'not-supported') return undefined;
   const [unreadable] = listed.unreadable;
   if (unreadable === undefined) return listed.resources.filter(isPresent);
-  throw talosGarbled({ at: client.at, call: 'List', reason: `${kind.type} ${unreadable}` });
+  throw talosInvalidResponse({ at: client.at, call: 'List', reason: `${kind.type} ${unreadable}` });
 }
 
 const noMac = parseMac('00:00:00:00:00:00');

@@ -4,16 +4,16 @@ import { resourceKinds as kinds } from '../client/resources/resource-kinds.ts';
 import { listPresent } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
 import type { CallOptions } from '../wire/call-end.ts';
-import { ofTheConnection } from './read-hardware.ts';
+import { connectionFaultCodes } from './read-hardware.ts';
 
 type Inventory = Pick<TalosObservation, 'hardware' | 'image' | 'unknown'>;
 
 const fact = 'neighbours';
-const deaf = 'Talos before 1.15 does not report LLDP neighbors';
+const lldpUnsupported = 'Talos before 1.15 does not report LLDP neighbors';
 
 /** Turns a fault into a reason, unless the connection failed. LLDP data is not needed to install or upgrade. */
-function whyNot(thrown: unknown): string {
-  if (!(thrown instanceof Fault) || ofTheConnection.has(thrown.code)) throw thrown;
+function failureReason(thrown: unknown): string {
+  if (!(thrown instanceof Fault) || connectionFaultCodes.has(thrown.code)) throw thrown;
   return thrown.message;
 }
 
@@ -25,8 +25,8 @@ export async function withSwitchPorts(
 ): Promise<Inventory> {
   const unknown = (inventory.unknown ?? []).filter((one) => one.fact !== fact);
   const links = /^v1\.1[0-4]\./.test(version)
-    ? deaf
-    : ((await listPresent(client, kinds.lldpNeighbors, options).catch(whyNot)) ?? deaf);
+    ? lldpUnsupported
+    : ((await listPresent(client, kinds.lldpNeighbors, options).catch(failureReason)) ?? lldpUnsupported);
   if (typeof links === 'string') {
     const { switchPorts: _old, ...hardware } = inventory.hardware ?? {};
     return {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CosiResource, ResourceKind } from '../client/resources/cosi-resource.ts';
 import { talosNotSupported } from '../wire/talos-faults.ts';
-import { readVitals } from './read-vitals.ts';
+import { readTalosNodeHealth } from './read-vitals.ts';
 
 const resource = (id: string, spec: unknown, phase = 'running'): CosiResource => ({
   id,
@@ -17,7 +17,7 @@ const ready = (status: string, message?: string) => ({
 });
 
 const vitalsOf = (resources: Readonly<Record<string, readonly CosiResource[]>>, state = 'Running') =>
-  readVitals({
+  readTalosNodeHealth({
     services: () => Promise.resolve([{ id: 'kubelet', state, lastMessage: '', messages: [] }]),
     dmesg: async function* () {
       const image = 'ghcr.io/siderolabs/kubelet:v1.36.3';
@@ -35,7 +35,7 @@ const vitalsOf = (resources: Readonly<Record<string, readonly CosiResource[]>>, 
     },
   });
 
-describe('readVitals', () => {
+describe('readTalosNodeHealth', () => {
   it('reports why each static pod is not ready, including one unknown to the kubelet', async () => {
     const { staticPods } = await vitalsOf({
       StaticPods: ['etcd', 'api', 'job', 'late', 'lost'].map(pod),

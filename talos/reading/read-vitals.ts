@@ -13,7 +13,7 @@ export interface StaticPod {
 }
 
 /** The health of a configured machine's services and static pods. */
-export interface Vitals {
+export interface TalosNodeHealth {
   readonly services: readonly TalosService[];
   /** Describes the kubelet's image pull while it is in progress. */
   readonly kubeletPull?: string;
@@ -24,10 +24,10 @@ export interface Vitals {
 }
 
 /** Reads the health data; unsupported parts are empty. Needs credentials. Throws the faults in talos-faults.ts. */
-export async function readVitals(
+export async function readTalosNodeHealth(
   client: Pick<TalosClient, 'services' | 'cosiList' | 'dmesg'>,
   options: CallOptions = {},
-): Promise<Vitals> {
+): Promise<TalosNodeHealth> {
   const list = async <Spec extends z.ZodType>(kind: TypedKind<Spec>) =>
     (await listPresent(client, kind, options)) ?? [];
   const [services, pods, statuses, diagnostics] = await Promise.all([

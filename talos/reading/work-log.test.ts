@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { renderWork, WorkLog } from './work-log.ts';
+import { ActivityLog, renderBootActivity } from './work-log.ts';
 
 const here = dirname(fileURLToPath(import.meta.url));
 
 /** Feeds recorded Talos v1.13.9 console lines in the API's format, up to the first that contains `until`. */
-function hear(file: string, until?: string): WorkLog {
-  const log = new WorkLog();
+function hear(file: string, until?: string): ActivityLog {
+  const log = new ActivityLog();
   for (const line of readFileSync(join(here, '../testdata/consoles', file), 'utf8').split('\n')) {
     const [, seconds = '0', text = ''] = /^\[ *(\d+)\.\d+\] (.*)$/.exec(line) ?? [];
     const time = new Date(Date.UTC(2026, 11, 17, 6, 41) + Number(seconds) * 1000).toISOString();
@@ -21,7 +21,7 @@ function hear(file: string, until?: string): WorkLog {
 describe('kernel log of a machine', () => {
   it('reports the image being pulled, its start time and its progress', () => {
     const { now } = hear('failed-install.txt', '(34.53%)');
-    expect(renderWork(now!)).toBe('pulling ghcr.io/siderolabs/installer:v1.13.9 since 06:48:44Z (30 %)');
+    expect(renderBootActivity(now!)).toBe('pulling ghcr.io/siderolabs/installer:v1.13.9 since 06:48:44Z (30 %)');
   });
 
   it('keeps reporting the pull error during retries', () => {
@@ -42,7 +42,7 @@ describe('kernel log of a machine', () => {
 
   it('distinguishes the etcd image from concurrent pulls', () => {
     const log = hear('etcd-image.txt', 'failed to resolve reference');
-    expect(renderWork(log.pullOf('/etcd:')!)).toMatch(
+    expect(renderBootActivity(log.pullOf('/etcd:')!)).toMatch(
       /^pulling registry\.k8s\.io\/etcd:v3\.6\.12 since 06:41:42Z; last error: .*connection reset by peer/,
     );
   });

@@ -1,7 +1,7 @@
 import { LineSplitter } from '../client/line-splitter.ts';
 
 /** A machine's current activity, according to its kernel log. */
-export interface Work {
+export interface BootActivity {
   /** `pulling ghcr.io/siderolabs/installer:v1.13.9`, a task name, or a line of installer output. */
   readonly what: string;
   /** Start time by the machine's clock, such as `07:47:03Z`. */
@@ -18,7 +18,7 @@ type Entry =
   | { readonly kind: 'installed' | 'ends' };
 
 /** Patterns for the log lines of Talos 1.11 to 1.14 and their installers. The first match wins. */
-const meanings: readonly (readonly [RegExp, (parts: readonly string[]) => Entry])[] = [
+const linePatterns: readonly (readonly [RegExp, (parts: readonly string[]) => Entry])[] = [
   [
     /^\[talos\] pulling image (\S+): (?:.*\((\d+)(?:\.\d+)?%\))?/,
     ([image = '', percent]) => ({
@@ -50,13 +50,13 @@ const noise: readonly RegExp[] = [
   /^$/,
 ];
 
-const keptLines = 15;
+const maxTailLines = 15;
 
 /** Parses the kernel log of one boot, line by line. */
-export class WorkLog {
-  #now: Work | undefined;
+export class ActivityLog {
+  #now: BootActivity | undefined;
   /** Keyed by image, since several are pulled concurrently. */
-  readonly #pulls = new Map<string, Work>();
+  readonly #pulls = new Map<string, BootActivity>();
   #kept: string[] = [];
   #isInstalled = false;
   #isOver = false;
@@ -76,9 +76,9 @@ export class WorkLog {
     const isOfKernel = facility === 'kern' && !['emerg', 'alert', 'crit', 'err'].includes(level ?? '');
     // Lines after the install sequence has ended are shutdown noise.
     if (!this.#isOver && !isOfKernel && !noise.some((form) => form.test(text))) {
-      this.#kept = [...this.#kept, time === undefined ? text : `${time} ${text}`].slice(-keptLines);
+      this.#kept = [...this.#kept, time === undefined ? text : `${time} ${text}`].slice(-maxTailLines);
     }
-    for (const [form, read] of meanings) {
+    for (const [form, read] of linePatterns) {
       const found = form.exec(text);
       if (found === null) continue;
       this.#take(read(found.slice(1)), time === undefined ? {} : { since: `${time}Z` }, text);
@@ -87,7 +87,7 @@ export class WorkLog {
   }
 
   /** The current activity. */
-  get now(): Work | undefined {
+  get now(): BootActivity | undefined {
     return this.#now;
   }
 
@@ -102,11 +102,11 @@ export class WorkLog {
   }
 
   /** Returns the pull progress of the first image whose name contains this text. */
-  pullOf(name: string): Work | undefined {
+  pullOf(name: string): BootActivity | undefined {
     return this.#pulls.entries().find(([image]) => image.includes(name))?.[1];
   }
 
-  #take(entry: Entry, since: Pick<Work, 'since'>, text: string): void {
+  #take(entry: Entry, since: Pick<BootActivity, 'since'>, text: string): void {
     switch (entry.kind) {
       case 'pulls': {
         const { image, progress } = entry;
@@ -137,10 +137,10 @@ export class WorkLog {
   }
 }
 
-const longestError = 200;
+const maxErrorLength = 200;
 
 /** `pulling IMAGE since 07:47:03Z (30 %); last error: …` */
-export function renderWork({ what, since, progress, lastError }: Work): string {
-  const error = lastError === undefined ? '' : `; last error: ${lastError.slice(-longestError)}`;
+export function renderBootActivity({ what, since, progress, lastError }: BootActivity): string {
+  const error = lastError === undefined ? '' : `; last error: ${lastError.slice(-maxErrorLength)}`;
   return `${what}${since === undefined ? '' : ` since ${since}`}${progress === undefined ? '' : ` (${progress} %)`}${error}`;
 }

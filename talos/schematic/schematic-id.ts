@@ -9,23 +9,23 @@ export function renderSchematic({ owner, overlay, customization = {} }: Schemati
   const { embeddedMachineConfiguration, extraKernelArgs, meta, systemExtensions, bootloader } = customization;
   const { secureboot, diskImage } = customization;
   return renderGoYaml({
-    owner: present(owner),
+    owner: nonEmptyString(owner),
     overlay: overlay && {
       image: overlay.image,
       name: overlay.name,
-      options: filled(overlay.options && sorted(overlay.options)),
+      options: nonEmptyMap(overlay.options && sorted(overlay.options)),
     },
     customization: {
-      embeddedMachineConfiguration: present(embeddedMachineConfiguration),
-      extraKernelArgs: listed(extraKernelArgs),
-      meta: listed(meta?.map(({ key, value }) => ({ key, value }))),
-      systemExtensions: filled({ officialExtensions: listed(systemExtensions?.officialExtensions) }),
+      embeddedMachineConfiguration: nonEmptyString(embeddedMachineConfiguration),
+      extraKernelArgs: nonEmptyList(extraKernelArgs),
+      meta: nonEmptyList(meta?.map(({ key, value }) => ({ key, value }))),
+      systemExtensions: nonEmptyMap({ officialExtensions: nonEmptyList(systemExtensions?.officialExtensions) }),
       bootloader,
-      secureboot: filled({
-        enrollKeys: present(secureboot?.enrollKeys),
+      secureboot: nonEmptyMap({
+        enrollKeys: nonEmptyString(secureboot?.enrollKeys),
         includeWellKnownCertificates: secureboot?.includeWellKnownCertificates || undefined,
       }),
-      diskImage: filled({ sectorSize: diskImage?.sectorSize || undefined }),
+      diskImage: nonEmptyMap({ sectorSize: diskImage?.sectorSize || undefined }),
     },
   });
 }
@@ -37,12 +37,12 @@ export function renderSchematic({ owner, overlay, customization = {} }: Schemati
 export const schematicId = (schematic: Schematic): string =>
   createHash('sha256').update(renderSchematic(schematic)).digest('hex');
 
-const present = (text: string | undefined): string | undefined => text || undefined;
+const nonEmptyString = (text: string | undefined): string | undefined => text || undefined;
 
-const listed = <Item extends GoYaml>(items: readonly Item[] | undefined): readonly Item[] | undefined =>
+const nonEmptyList = <Item extends GoYaml>(items: readonly Item[] | undefined): readonly Item[] | undefined =>
   items?.length ? items : undefined;
 
-const filled = (map: GoYamlMap | undefined): GoYamlMap | undefined =>
+const nonEmptyMap = (map: GoYamlMap | undefined): GoYamlMap | undefined =>
   map !== undefined && Object.values(map).some((value) => value !== undefined) ? map : undefined;
 
 /** go-yaml sorts keys in natural order, which equals code point order only for keys made of letters. */

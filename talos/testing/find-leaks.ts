@@ -14,7 +14,7 @@ export function leakFinder(
 ): (text: string) => string[] {
   const { osCa, etcdCa, kubernetesCa, aggregatorCa, clusterId: _, ...plain } = secrets;
   const authorities = { osCa, etcdCa, kubernetesCa, aggregatorCa };
-  const shown = [...Object.values(authorities).map(({ crt }) => crt), ...strangers()].flatMap(forms).join('\n');
+  const shown = [...Object.values(authorities).map(({ crt }) => crt), ...unrelatedKeys()].flatMap(forms).join('\n');
   const keys = Object.entries(authorities).map(([name, { key }]) => [name, key] as const);
   const canaries = [...keys, ...Object.entries(plain), ...Object.entries(more)].map(
     ([name, secret]) =>
@@ -29,11 +29,11 @@ export function leakFinder(
 }
 
 /** Dumps everything that a thrown value could reveal: message, stack, cause and all other properties. */
-export const everythingOf = (thrown: unknown): string =>
+export const dumpThrown = (thrown: unknown): string =>
   inspect(thrown, { depth: 20, showHidden: true, maxStringLength: null, maxArrayLength: null, breakLength: Infinity });
 
 /** Unrelated keys, used to exclude the bytes that all keys of a format share. */
-const strangers = (): string[] => [
+const unrelatedKeys = (): string[] => [
   generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ type: 'sec1', format: 'pem' }).toString(),
   generateKeyPairSync('ed25519')
     .privateKey.export({ type: 'pkcs8', format: 'pem' })

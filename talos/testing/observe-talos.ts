@@ -1,5 +1,5 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
-import { openReading } from '../reading/open-reading.ts';
+import { openTalosReader } from '../reading/open-reading.ts';
 import type { TalosTarget } from '../wire/open-channel.ts';
 
 /** Reads a machine once, over a new connection. */
@@ -8,6 +8,6 @@ export async function observeTalos(
 ): Promise<TalosObservation> {
   const { signal, before, ...where } = target;
   const options = signal === undefined ? {} : { signal };
-  const reading = await openReading(where, options);
+  const reading = await openTalosReader(where, options);
   return reading.read(before, options).finally(() => reading.close());
 }

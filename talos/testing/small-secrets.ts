@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import type { Clock } from '../../core/ports.ts';
-import { createAuthority } from '../keys/certificates/certificate.ts';
+import { createCa } from '../keys/certificates/certificate.ts';
 import type { TalosSecrets } from '../keys/secrets/talos-secrets.ts';
 import { trueRandom } from './true-random.ts';
 
@@ -9,10 +9,10 @@ export async function smallSecrets(clock: Clock): Promise<TalosSecrets> {
   const ports = { clock, random: trueRandom };
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const [osCa, etcdCa, kubernetesCa, aggregatorCa] = await Promise.all([
-    createAuthority({ kind: 'ed25519', organization: 'talos' }, ports),
-    createAuthority({ kind: 'ecdsa-p256', organization: 'etcd' }, ports),
-    createAuthority({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports),
-    createAuthority({ kind: 'ecdsa-p256' }, ports),
+    createCa({ kind: 'ed25519', organization: 'talos' }, ports),
+    createCa({ kind: 'ecdsa-p256', organization: 'etcd' }, ports),
+    createCa({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports),
+    createCa({ kind: 'ecdsa-p256' }, ports),
   ]);
   return {
     clusterId: 'cluster-id=',

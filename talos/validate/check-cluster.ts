@@ -1,4 +1,4 @@
-import { hasSince } from '../document/talos-contract.ts';
+import { isContractAtLeast } from '../document/talos-contract.ts';
 import type { ConfigReader } from './config-reader.ts';
 import { isEndpoint, isSubnet } from './network-text.ts';
 
@@ -22,7 +22,7 @@ export function checkCluster(main: ConfigReader, role: 'controlplane' | 'worker'
 function checkEndpoint(main: ConfigReader): boolean {
   const path = 'cluster.controlPlane.endpoint';
   if (!main.has(path)) {
-    if (hasSince(main.minor, 'v1.14') && !main.has('cluster.controlPlane')) return true;
+    if (isContractAtLeast(main.minor, 'v1.14') && !main.has('cluster.controlPlane')) return true;
     main.refuse(path, 'is required');
     return false;
   }
@@ -87,7 +87,7 @@ function checkCni(main: ConfigReader): void {
     main.refuse(`${cni}.flannel.extraArgs`, 'is allowed only with the flannel CNI');
   }
   const policies = `${cni}.flannel.kubeNetworkPoliciesEnabled`;
-  if (name !== 'flannel' && hasSince(main.minor, 'v1.13') && main.isTrue(policies)) {
+  if (name !== 'flannel' && isContractAtLeast(main.minor, 'v1.13') && main.isTrue(policies)) {
     main.refuse(policies, 'is allowed only with the flannel CNI');
   }
 }

@@ -1,9 +1,9 @@
 import type { Node } from 'yaml';
 import { type ConfigDocument, type ConfigProblem, nodeAt, textOf, titleOf } from '../document/config-document.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 
 /** Groups of kinds whose names must be unique within the group, and the minor since which Talos enforces that. */
-const rivals: readonly { readonly since: TalosContract; readonly kinds: readonly string[] }[] = [
+const uniqueNameGroups: readonly { readonly since: TalosContract; readonly kinds: readonly string[] }[] = [
   { since: 'v1.11', kinds: ['UserVolumeConfig', 'ExistingVolumeConfig'] },
   { since: 'v1.12', kinds: ['Layer2VIPConfig', 'HCloudVIPConfig'] },
   {
@@ -40,13 +40,13 @@ const rivals: readonly { readonly since: TalosContract; readonly kinds: readonly
 /** Finds documents with conflicting names, which Talos refuses to load together (config/container). */
 export function checkConflicts(documents: readonly ConfigDocument[], minor: TalosContract): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
-  for (const { since, kinds } of rivals) {
-    if (!hasSince(minor, since)) continue;
-    const claims = new Map<string, ConfigDocument>();
+  for (const { since, kinds } of uniqueNameGroups) {
+    if (!isContractAtLeast(minor, since)) continue;
+    const owners = new Map<string, ConfigDocument>();
     for (const document of documents.filter(({ kind }) => kinds.includes(kind))) {
       for (const name of namesOf(document)) {
-        const first = claims.get(name);
-        if (first === undefined) claims.set(name, document);
+        const first = owners.get(name);
+        if (first === undefined) owners.set(name, document);
         else if (!problems.some((one) => one.document === titleOf(document))) problems.push(conflict(document, first));
       }
     }

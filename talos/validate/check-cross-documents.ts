@@ -1,5 +1,5 @@
 import type { ConfigDocument } from '../document/config-document.ts';
-import { hasSince, type TalosContract } from '../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { roleOf } from './check-main-document.ts';
 import type { ConfigReader } from './config-reader.ts';
 
@@ -28,7 +28,7 @@ type Read = Pick<ConfigDocument, 'kind'> & { readonly reader: ConfigReader };
 
 /** Applies the cross-document validation rules of Talos 1.14 and later (config/container/validate.go). */
 export function checkCrossDocuments(main: ConfigReader, read: readonly Read[], minor: TalosContract): void {
-  if (!hasSince(minor, 'v1.14')) return;
+  if (!isContractAtLeast(minor, 'v1.14')) return;
   const find = (kind: string) => read.find((one) => one.kind === kind)?.reader;
   const legacyService = 'cluster.discovery.registries.service.disabled';
   const hasDiscovery =

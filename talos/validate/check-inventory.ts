@@ -17,8 +17,8 @@ export function checkInventory(
   if (kind === '') {
     if (needsInstall) checkInstallDisk(document, machine.disks);
     for (const { path } of document.below('machine.network.interfaces')) {
-      if (!legacyMakers.some((maker) => document.has(`${path}.${maker}`))) check(`${path}.interface`);
-      for (const maker of legacyMakers) check(`${path}.${maker}.interfaces[]`);
+      if (!legacyVirtualLinkSections.some((maker) => document.has(`${path}.${maker}`))) check(`${path}.interface`);
+      for (const maker of legacyVirtualLinkSections) check(`${path}.${maker}.interfaces[]`);
     }
   } else if (kind === 'UnattendedInstallConfig') {
     if (needsInstall) checkInstallExpression(document, machine.disks);
@@ -28,7 +28,7 @@ export function checkInventory(
 }
 
 /** Sections that make an interface in the main document a virtual link. */
-const legacyMakers = ['bond', 'bridge', 'dummy', 'wireguard'];
+const legacyVirtualLinkSections = ['bond', 'bridge', 'dummy', 'wireguard'];
 
 /** Fields that refer to an existing link, by kind. The name of a link that the document creates is not a reference. */
 const linkReferences: Readonly<Record<string, readonly string[]>> = {
@@ -43,7 +43,7 @@ const linkReferences: Readonly<Record<string, readonly string[]>> = {
   Layer2VIPConfig: ['link'],
 };
 
-const makers = [
+const virtualLinkKinds = [
   'BondConfig',
   'BridgeConfig',
   'DummyLinkConfig',
@@ -54,10 +54,10 @@ const makers = [
 ];
 
 /** Lists the links and aliases that these documents create. `%d` in a name stands for a number. */
-export const madeLinksOf = (documents: readonly ConfigDocument[]): string[] =>
+export const createdLinksOf = (documents: readonly ConfigDocument[]): string[] =>
   documents.flatMap(({ kind, name, root }) => {
     if (kind === 'VethConfig') return [name, textOf(nodeAt(root, 'peer', 'name'))];
-    return makers.includes(kind) || kind === 'LinkAliasConfig' ? [name] : [];
+    return virtualLinkKinds.includes(kind) || kind === 'LinkAliasConfig' ? [name] : [];
   });
 
 function checkLink(
@@ -79,8 +79,10 @@ function checkInstallDisk(main: ConfigReader, disks: readonly Disk[]): void {
   const selector = 'machine.install.diskSelector';
   const conditions = main.below(selector).filter(({ path }) => main.text(path) !== '');
   if (conditions.length > 0) {
-    const matches = disks.filter((disk) => conditions.every(({ key, path }) => fits(disk, key, main.text(path))));
-    judgeMatches(main, selector, matches, disks);
+    const matches = disks.filter((disk) =>
+      conditions.every(({ key, path }) => meetsCondition(disk, key, main.text(path))),
+    );
+    requireSingleMatch(main, selector, matches, disks);
     return;
   }
   const path = main.text('machine.install.disk');
@@ -104,10 +106,15 @@ function checkInstallExpression(document: ConfigReader, disks: readonly Disk[]):
       (serial === undefined || disk.serial === serial) &&
       (wwid === undefined || disk.wwid === wwid),
   );
-  judgeMatches(document, path, matches, disks);
+  requireSingleMatch(document, path, matches, disks);
 }
 
-function judgeMatches(reader: ConfigReader, path: string, matches: readonly Disk[], disks: readonly Disk[]): void {
+function requireSingleMatch(
+  reader: ConfigReader,
+  path: string,
+  matches: readonly Disk[],
+  disks: readonly Disk[],
+): void {
   const [one, ...others] = matches;
   if (one === undefined) reader.refuse(path, `matches no disk of this machine; available: ${listOf(disks)}`);
   else if (others.length > 0)
@@ -121,7 +128,7 @@ const listOf = (disks: readonly Disk[]): string => disks.map(({ name }) => name)
  * Whether a disk meets one selector condition. Unobserved attributes match. Talos never selects a disk without a
  * transport.
  */
-function fits(disk: Disk, key: string, wanted: string): boolean {
+function meetsCondition(disk: Disk, key: string, wanted: string): boolean {
   if (!disk.transport) return false;
   switch (key) {
     case 'serial':
@@ -133,7 +140,7 @@ function fits(disk: Disk, key: string, wanted: string): boolean {
     case 'type':
       return isOfType(disk, wanted);
     case 'size':
-      return fitsSize(disk.sizeBytes, wanted);
+      return meetsSizeCondition(disk.sizeBytes, wanted);
     default:
       return true;
   }
@@ -154,7 +161,7 @@ const matches = (pattern: string, text: string): boolean => {
 
 const units: Readonly<Record<string, number>> = { '': 0, b: 0, k: 1, m: 2, g: 3, t: 4, p: 5 };
 
-function fitsSize(bytes: bigint, condition: string): boolean {
+function meetsSizeCondition(bytes: bigint, condition: string): boolean {
   const [, operator = '', number = '', unit = '', binary = ''] =
     /^\s*(>=|<=|>|<|==)?\s*([\d.]+)\s*([bkmgtp]?)(i?)b?\s*$/i.exec(condition) ?? [];
   const wanted = Number(number) * (binary === '' ? 1000 : 1024) ** (units[unit.toLowerCase()] ?? 0);

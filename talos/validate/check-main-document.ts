@@ -1,4 +1,4 @@
-import { hasSince } from '../document/talos-contract.ts';
+import { isContractAtLeast } from '../document/talos-contract.ts';
 import { checkCluster } from './check-cluster.ts';
 import { checkAnnotations, checkLabels, checkTaints } from './check-node-names.ts';
 import type { ConfigReader } from './config-reader.ts';
@@ -14,9 +14,9 @@ export function checkMainDocument(main: ConfigReader, options: { readonly needsI
   if (role === undefined) main.refuse('machine.type', 'must be controlplane or worker');
   checkCluster(main, role);
   if (options.needsInstall) checkInstall(main);
-  checkAuthority(main, role);
+  checkCa(main, role);
   checkFeatures(main, role);
-  if (role === 'worker') checkNoSharedAddress(main);
+  if (role === 'worker') checkNoVip(main);
   checkKubespan(main);
   checkKubelet(main);
   checkLabels(main, 'machine.nodeLabels');
@@ -33,7 +33,7 @@ export function roleOf(type: string): 'controlplane' | 'worker' | undefined {
 
 function checkInstall(main: ConfigReader): void {
   if (!main.has('machine.install')) {
-    if (!hasSince(main.minor, 'v1.14')) main.refuse('machine.install', 'is required');
+    if (!isContractAtLeast(main.minor, 'v1.14')) main.refuse('machine.install', 'is required');
     return;
   }
   const hasSelector = main.below('machine.install.diskSelector').some(({ path }) => main.text(path) !== '');
@@ -48,7 +48,7 @@ function checkInstall(main: ConfigReader): void {
   }
 }
 
-function checkAuthority(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
+function checkCa(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
   const hasAccepted = main.below('machine.acceptedCAs').length > 0;
   if (!main.has('machine.ca') && !hasAccepted) main.refuse('machine.ca', 'is required unless acceptedCAs is set');
   if (role === 'controlplane') {
@@ -68,15 +68,15 @@ const newRoles = ['image:verifier', 'meta:writer'];
 
 function checkFeatures(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {
   const dns = 'machine.features.hostDNS';
-  const needsHostDns = hasSince(main.minor, 'v1.13') && main.isTrue(`${dns}.forwardKubeDNSToHost`);
+  const needsHostDns = isContractAtLeast(main.minor, 'v1.13') && main.isTrue(`${dns}.forwardKubeDNSToHost`);
   if (needsHostDns && !main.isTrue(`${dns}.enabled`))
     main.refuse(`${dns}.forwardKubeDNSToHost`, 'requires hostDNS.enabled');
   const access = 'machine.features.kubernetesTalosAPIAccess';
   if (main.isTrue(`${access}.enabled`)) {
     if (role !== 'controlplane') main.refuse(access, 'is allowed only on control planes');
-    if (!hasSince(main.minor, 'v1.12') && !main.isTrue('machine.features.rbac'))
+    if (!isContractAtLeast(main.minor, 'v1.12') && !main.isTrue('machine.features.rbac'))
       main.refuse(access, 'requires features.rbac');
-    const known = [...roles, ...(hasSince(main.minor, 'v1.13') ? newRoles : [])].map((name) => `os:${name}`);
+    const known = [...roles, ...(isContractAtLeast(main.minor, 'v1.13') ? newRoles : [])].map((name) => `os:${name}`);
     for (const { path } of main.below(`${access}.allowedRoles`)) {
       if (!known.includes(main.text(path))) main.refuse(path, `is not a valid role; allowed: ${known.join(', ')}`);
     }
@@ -85,7 +85,7 @@ function checkFeatures(main: ConfigReader, role: 'controlplane' | 'worker' | und
   if (main.text(order) !== '' && !['v1', 'v2'].includes(main.text(order))) main.refuse(order, 'must be v1 or v2');
 }
 
-function checkNoSharedAddress(main: ConfigReader): void {
+function checkNoVip(main: ConfigReader): void {
   for (const device of main.below('machine.network.interfaces')) {
     const vlans = main.below(`${device.path}.vlans`);
     for (const { path } of [device, ...vlans]) {
@@ -94,15 +94,15 @@ function checkNoSharedAddress(main: ConfigReader): void {
   }
 }
 
-const leastMtu = 1280;
+const minMtu = 1280;
 
 function checkKubespan(main: ConfigReader): void {
   const kubespan = 'machine.network.kubespan';
   if (!main.isTrue(`${kubespan}.enabled`)) return;
-  if (main.has(`${kubespan}.mtu`) && Number(main.text(`${kubespan}.mtu`)) < leastMtu) {
-    main.refuse(`${kubespan}.mtu`, `must be at least ${leastMtu}`);
+  if (main.has(`${kubespan}.mtu`) && Number(main.text(`${kubespan}.mtu`)) < minMtu) {
+    main.refuse(`${kubespan}.mtu`, `must be at least ${minMtu}`);
   }
-  if (hasSince(main.minor, 'v1.14')) return;
+  if (isContractAtLeast(main.minor, 'v1.14')) return;
   if (!main.isTrue('cluster.discovery.enabled')) main.refuse('cluster.discovery', 'must be enabled for KubeSpan');
   for (const key of ['id', 'secret']) {
     if (main.text(`cluster.${key}`) === '') main.refuse(`cluster.${key}`, 'is required for KubeSpan');

@@ -1,5 +1,5 @@
 import type { TalosContract } from '../document/talos-contract.ts';
-import { hasSince } from '../document/talos-contract.ts';
+import { isContractAtLeast } from '../document/talos-contract.ts';
 import type { ConfigReader } from './config-reader.ts';
 
 interface Overlap {
@@ -99,7 +99,7 @@ const overlaps: readonly Overlap[] = [
 export function checkOverlaps(main: ConfigReader, document: ConfigReader, kind: string): void {
   for (const overlap of overlaps) {
     const { since, name, has } = overlap;
-    if (overlap.kind !== kind || !hasSince(main.minor, since)) continue;
+    if (overlap.kind !== kind || !isContractAtLeast(main.minor, since)) continue;
     if (name !== undefined && document.text('name') !== name) continue;
     if (has !== undefined && !document.has(has)) continue;
     for (const written of overlap.main) {

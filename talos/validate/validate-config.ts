@@ -7,7 +7,7 @@ import { checkApiServerArguments } from './check-api-server-arguments.ts';
 import { checkConflicts } from './check-conflicts.ts';
 import { checkCrossDocuments } from './check-cross-documents.ts';
 import { checkHostname } from './check-hostname.ts';
-import { checkInventory, madeLinksOf } from './check-inventory.ts';
+import { checkInventory, createdLinksOf } from './check-inventory.ts';
 import { checkMainDocument } from './check-main-document.ts';
 import { checkOverlaps } from './check-overlaps.ts';
 import { readerOf } from './config-reader.ts';
@@ -42,7 +42,7 @@ export function validateConfig(text: string, options: ValidationOptions): readon
     checkMainDocument(main, { needsInstall });
     checkCrossDocuments(main, read, minor);
   }
-  const madeLinks = madeLinksOf(documents);
+  const madeLinks = createdLinksOf(documents);
   for (const { kind, reader } of read) {
     if (kind === 'HostnameConfig') checkHostname(reader);
     if (kind === 'KubeAPIServerConfig') checkApiServerArguments(reader);

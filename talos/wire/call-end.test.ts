@@ -1,22 +1,22 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
-import { CallEnd, type Patience } from './call-end.ts';
-import { SharedAlarm } from './shared-alarm.ts';
+import { CallDeadline, type DeadlineMode } from './call-end.ts';
+import { SharedTimer } from './shared-alarm.ts';
 
 /** Waits well past three 5 ms deadlines. */
 const threeDeadlinesLater = () => once(AbortSignal.timeout(200), 'abort');
 
-const channel = { timer: new SharedAlarm(), closing: new AbortController().signal };
+const channel = { timer: new SharedTimer(), closing: new AbortController().signal };
 
-function start(mode: Patience, signal?: AbortSignal) {
+function start(mode: DeadlineMode, signal?: AbortSignal) {
   const cancelled: string[] = [];
-  const end = new CallEnd({ deadline: millis(5), ...(signal === undefined ? {} : { signal }) }, mode, channel);
+  const end = new CallDeadline({ deadline: millis(5), ...(signal === undefined ? {} : { signal }) }, mode, channel);
   end.attach({ cancel: () => cancelled.push('cancelled') });
   return { end, cancelled };
 }
 
-describe('CallEnd', () => {
+describe('CallDeadline', () => {
   it.each(['answer', 'silence', 'first'] as const)('cancels a call that gets no response (%s)', async (mode) => {
     const { end, cancelled } = start(mode);
     await threeDeadlinesLater();
@@ -50,7 +50,7 @@ describe('CallEnd', () => {
   it('allows a full deadline after the caller resumes waiting', () => {
     const rings: (() => void)[] = [];
     const timer = { schedule: (_: number, callback: () => void) => (rings.push(callback), () => undefined) };
-    const end = new CallEnd({}, 'silence', { ...channel, timer });
+    const end = new CallDeadline({}, 'silence', { ...channel, timer });
     end.attach({ cancel: () => undefined });
     end.pauseIdleTimeout();
     rings.shift()?.();

@@ -1,6 +1,6 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import type { AnswerBudget } from './answer-budget.ts';
-import type { SharedAlarm } from './shared-alarm.ts';
+import type { ResponseBudget } from './answer-budget.ts';
+import type { SharedTimer } from './shared-alarm.ts';
 
 export interface CallOptions {
   readonly signal?: AbortSignal;
@@ -10,29 +10,29 @@ export interface CallOptions {
    */
   readonly deadline?: Millis;
   /** Size limit for a finite stream. With it, the deadline applies to the whole stream. */
-  readonly budget?: AnswerBudget;
+  readonly budget?: ResponseBudget;
   /** Redacts secrets from error text that may quote the request. */
   readonly redact?: (text: string) => string;
 }
 
 /** What the deadline applies to: the response, the whole stream, idle time, or the first message. */
-export type Patience = 'answer' | 'whole' | 'silence' | 'first';
+export type DeadlineMode = 'answer' | 'whole' | 'silence' | 'first';
 
-const patienceOf: Readonly<Record<Patience, Millis>> = {
+const defaultDeadlines: Readonly<Record<DeadlineMode, Millis>> = {
   answer: seconds(10),
   whole: seconds(30),
   silence: seconds(30),
   first: seconds(10),
 };
 
-const telling = seconds(5);
+const minConclusiveDeadline = seconds(5);
 
 /** Cancels a call when the caller aborts, the channel closes or the deadline passes, and records the cause. */
-export class CallEnd {
-  readonly #timer: Pick<SharedAlarm, 'schedule'>;
+export class CallDeadline {
+  readonly #timer: Pick<SharedTimer, 'schedule'>;
   /** The caller's signal and the channel's close signal. */
   readonly #signals: readonly AbortSignal[];
-  readonly #mode: Patience;
+  readonly #mode: DeadlineMode;
   readonly #deadline: Millis;
   #cancel: (() => void) | undefined;
   #disarm: () => void = () => undefined;
@@ -42,13 +42,13 @@ export class CallEnd {
 
   constructor(
     { signal, deadline }: CallOptions,
-    mode: Patience,
-    { timer, closing }: { readonly timer: Pick<SharedAlarm, 'schedule'>; readonly closing: AbortSignal },
+    mode: DeadlineMode,
+    { timer, closing }: { readonly timer: Pick<SharedTimer, 'schedule'>; readonly closing: AbortSignal },
   ) {
     this.#timer = timer;
     this.#signals = signal === undefined ? [closing] : [signal, closing];
     this.#mode = mode;
-    this.#deadline = deadline ?? patienceOf[mode];
+    this.#deadline = deadline ?? defaultDeadlines[mode];
     for (const one of this.#signals) one.addEventListener('abort', this.#onAbort, { once: true });
     this.#arm();
   }
@@ -60,7 +60,7 @@ export class CallEnd {
 
   /** Whether the deadline is long enough for a timeout to indicate a dead connection. */
   get isConclusive(): boolean {
-    return this.#deadline >= telling;
+    return this.#deadline >= minConclusiveDeadline;
   }
 
   /** Registers the call to cancel, replacing any earlier one. */

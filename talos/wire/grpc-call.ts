@@ -4,15 +4,15 @@ import { Metadata, type ServiceError } from '@grpc/grpc-js';
 import { Fault } from '../../core/fault.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { MachineService } from '../gen/machine/machine_pb.ts';
-import { CallEnd, type CallOptions } from './call-end.ts';
+import { CallDeadline, type CallOptions } from './call-end.ts';
 import { envelopeError } from './envelope-error.ts';
-import type { GrpcChannel, GrpcLine } from './grpc-channel.ts';
-import { type FaultContext, faultOfGrpc, neverLeft } from './grpc-fault.ts';
+import type { GrpcChannel, GrpcEndpoint } from './grpc-channel.ts';
+import { type FaultContext, faultOfGrpc, wasNeverSent } from './grpc-fault.ts';
 import { grpcMethod } from './grpc-service.ts';
-import { meaningOf } from './retry-rules.ts';
+import { retryActionOf } from './retry-rules.ts';
 import { talosCancelled } from './talos-faults.ts';
 
-const signWithin = seconds(10);
+const livenessTimeout = seconds(10);
 
 type Unary<Input extends DescMessage, Output extends DescMessage> = DescMethod & {
   methodKind: 'unary';
@@ -33,11 +33,11 @@ export function callUnary<Input extends DescMessage, Output extends DescMessage>
   options: CallOptions = {},
 ): Promise<MessageShape<Output>> {
   const { path, requestSerialize, responseDeserialize } = grpcMethod(method);
-  const end = new CallEnd(options, 'answer', channel);
-  return overLines(channel, end, contextOf(channel, method, options), ({ client }) => {
+  const end = new CallDeadline(options, 'answer', channel);
+  return withFailover(channel, end, contextOf(channel, method, options), ({ client }) => {
     const answer = Promise.withResolvers<MessageShape<Output>>();
     const sent = create(method.input, request);
-    const metadata = routeOf(channel);
+    const metadata = routingMetadata(channel);
     const call = client.makeUnaryRequest(
       path,
       requestSerialize,
@@ -64,7 +64,7 @@ export async function ensureUnary<Input extends DescMessage, Output extends Desc
   try {
     return await callUnary(channel, method, request, options);
   } catch (thrown) {
-    if (thrown instanceof Fault && meaningOf(thrown) === 'done') return undefined;
+    if (thrown instanceof Fault && retryActionOf(thrown) === 'done') return undefined;
     throw thrown;
   }
 }
@@ -77,9 +77,9 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
   options: CallOptions = {},
 ): Promise<MessageShape<Output>> {
   const { path, requestSerialize, responseDeserialize } = grpcMethod(method);
-  const end = new CallEnd(options, 'silence', channel);
+  const end = new CallDeadline(options, 'silence', channel);
   let isTaken = false;
-  return overLines(
+  return withFailover(
     channel,
     end,
     contextOf(channel, method, options),
@@ -89,7 +89,7 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
         path,
         requestSerialize,
         responseDeserialize,
-        routeOf(channel),
+        routingMetadata(channel),
         (error, response) => {
           if (error !== null) answer.reject(error);
           else if (response !== undefined) answer.resolve(response);
@@ -128,7 +128,7 @@ export function callClientStream<Input extends DescMessage, Output extends DescM
 }
 
 /** Builds the metadata that tells the endpoint which node to proxy the call to. */
-export function routeOf({ node }: GrpcChannel): Metadata {
+export function routingMetadata({ node }: GrpcChannel): Metadata {
   const metadata = new Metadata();
   if (node !== undefined) metadata.set('node', node);
   return metadata;
@@ -144,16 +144,16 @@ export const contextOf = ({ at }: GrpcChannel, { name }: DescMethod, { redact }:
  * Makes a call, failing over to the next endpoint only if it was never sent, so that nothing runs twice. Later calls
  * also avoid an unreachable endpoint.
  */
-async function overLines<Answer extends object>(
+async function withFailover<Answer extends object>(
   channel: GrpcChannel,
-  end: CallEnd,
+  end: CallDeadline,
   context: FaultContext,
-  makeCall: (line: GrpcLine) => Promise<Answer>,
+  makeCall: (line: GrpcEndpoint) => Promise<Answer>,
   mayRepeat: () => boolean = () => true,
 ): Promise<Answer> {
   try {
     for (let left = channel.endpointCount; ; left -= 1) {
-      refuseClosed(channel, context);
+      throwIfClosed(channel, context);
       const { line } = channel;
       const bytesReadBefore = line.connection.bytesRead;
       try {
@@ -172,7 +172,7 @@ async function overLines<Answer extends object>(
 }
 
 /** Throws `talos/cancelled` if the channel is closed. */
-export function refuseClosed({ closing }: GrpcChannel, { at, call }: FaultContext): void {
+export function throwIfClosed({ closing }: GrpcChannel, { at, call }: FaultContext): void {
   if (closing.aborted) throw talosCancelled({ at, call, reason: 'the connection was closed' });
 }
 
@@ -190,33 +190,33 @@ export function onFailure(
     line,
     end,
     bytesReadBefore,
-  }: { channel: GrpcChannel; line: GrpcLine; end: CallEnd; bytesReadBefore: number },
+  }: { channel: GrpcChannel; line: GrpcEndpoint; end: CallDeadline; bytesReadBefore: number },
 ): 'next' | 'stop' {
-  const isLost = isServiceError(thrown) && neverLeft(thrown);
+  const isLost = isServiceError(thrown) && wasNeverSent(thrown);
   if (isLost || end.ended === 'deadline') channel.failOverFrom(line);
   if (end.ended === 'deadline' && end.isConclusive) {
     if (line.connection.bytesRead === bytesReadBefore) line.connection.destroySocket();
-    else askForSign(line, channel);
+    else probeLiveness(line, channel);
   }
   return isLost && end.ended === undefined ? 'next' : 'stop';
 }
 
 /** Sends a Version request, which every Talos answers, and destroys the connection if nothing arrives in time. */
-function askForSign({ client, connection }: GrpcLine, { timer, closing }: GrpcChannel): void {
+function probeLiveness({ client, connection }: GrpcEndpoint, { timer, closing }: GrpcChannel): void {
   if (closing.aborted) return;
   const bytesReadBefore = connection.bytesRead;
   const { version } = MachineService.method;
   const { path, requestSerialize, responseDeserialize } = grpcMethod(version);
-  const question = create(version.input);
-  const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, question, () => forget());
-  const forget = timer.schedule(signWithin, () => {
+  const versionRequest = create(version.input);
+  const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, versionRequest, () => forget());
+  const forget = timer.schedule(livenessTimeout, () => {
     call.cancel();
     if (connection.bytesRead === bytesReadBefore) connection.destroySocket();
   });
 }
 
 /** Converts a gRPC error to a fault. Other errors, such as one from the request source, pass through unchanged. */
-export function faultOfCall(thrown: unknown, end: CallEnd, context: FaultContext): unknown {
+export function faultOfCall(thrown: unknown, end: CallDeadline, context: FaultContext): unknown {
   if (!isServiceError(thrown)) return thrown;
   return faultOfGrpc(thrown, { ...context, ...(end.ended === undefined ? {} : { ended: end.ended }) });
 }

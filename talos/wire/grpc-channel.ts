@@ -1,16 +1,16 @@
 import type { Client } from '@grpc/grpc-js';
-import { SharedAlarm } from './shared-alarm.ts';
+import { SharedTimer } from './shared-alarm.ts';
 
 /** A client for one endpoint. It connects on the first call and stays connected. */
-export interface GrpcLine {
+export interface GrpcEndpoint {
   readonly client: Client;
   /** Host and port of the endpoint. */
   readonly at: string;
-  readonly connection: LineConnection;
+  readonly connection: EndpointConnection;
 }
 
 /** The endpoint's current TCP connection. */
-export interface LineConnection {
+export interface EndpointConnection {
   /** Bytes received so far; 0 before it connects. */
   readonly bytesRead: number;
   /** Destroys the socket, which fails every call on it. The next call reconnects. */
@@ -24,18 +24,18 @@ export class GrpcChannel {
   /** The node that the endpoint proxies to. Absent for a direct connection. */
   readonly node: string | undefined;
   /** Timer for call deadlines. */
-  readonly timer: Pick<SharedAlarm, 'schedule'>;
+  readonly timer: Pick<SharedTimer, 'schedule'>;
   readonly #closing = new AbortController();
-  readonly #lines: readonly [GrpcLine, ...GrpcLine[]];
+  readonly #lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
   #current = 0;
 
   constructor(way: {
     at: string;
     node?: string;
-    lines: readonly [GrpcLine, ...GrpcLine[]];
-    timer?: Pick<SharedAlarm, 'schedule'>;
+    lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
+    timer?: Pick<SharedTimer, 'schedule'>;
   }) {
-    this.timer = way.timer ?? new SharedAlarm();
+    this.timer = way.timer ?? new SharedTimer();
     this.at = way.at;
     this.node = way.node;
     this.#lines = way.lines;
@@ -46,12 +46,12 @@ export class GrpcChannel {
     return this.#lines.length;
   }
 
-  get line(): GrpcLine {
+  get line(): GrpcEndpoint {
     return this.#lines[this.#current] ?? this.#lines[0];
   }
 
   /** Switches to the next endpoint, unless another call has already switched away from this one. */
-  failOverFrom(line: GrpcLine): void {
+  failOverFrom(line: GrpcEndpoint): void {
     if (this.line === line) this.#current = (this.#current + 1) % this.#lines.length;
   }
 

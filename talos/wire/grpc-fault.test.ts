@@ -1,7 +1,7 @@
 import { status } from '@grpc/grpc-js';
 import { describe, expect, it } from 'vitest';
 import { faultOfGrpc } from './grpc-fault.ts';
-import { talosGarbled } from './talos-faults.ts';
+import { talosInvalidResponse } from './talos-faults.ts';
 
 const about = { at: '10.0.0.11:50000', call: 'Bootstrap' };
 const faultOf = (code: status, details = 'reason') => {
@@ -52,7 +52,7 @@ describe('faultOfGrpc', () => {
     expect(stateOf('Reset')).toContain('It is unknown whether Reset took effect');
     expect(stateOf('Reset', status.FAILED_PRECONDITION)).toBe('Nothing was changed by this call.');
     expect(stateOf('List')).toBe('Nothing was changed by this call.');
-    expect(talosGarbled({ at: 'x', call: 'ApplyConfiguration', reason: '' }).state).toContain('is unknown');
+    expect(talosInvalidResponse({ at: 'x', call: 'ApplyConfiguration', reason: '' }).state).toContain('is unknown');
   });
 
   it('redacts the reason before quoting it', () => {

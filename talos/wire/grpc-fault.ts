@@ -15,18 +15,18 @@ export interface FaultContext {
 /** Converts a failed call to a fault, of kind `environment` if a retry may help and `operator` otherwise. */
 export function faultOfGrpc(error: Pick<ServiceError, 'code' | 'details'>, context: FaultContext): Fault {
   const { at, call, ended, redact = (text: string) => text } = context;
-  const details = redact(withoutFrame(error.details));
+  const details = redact(stripGrpcBoilerplate(error.details));
   if (ended === 'signal') return talosCancelled({ at, call, reason: details });
   if (ended === 'deadline') return talosUnreachable({ at, call, reason: 'no answer in time' });
   return ruleFor({ code: error.code, call, details }).fault({ at, call, reason: details });
 }
 
-const unconnected = 'No connection established. ';
+const noConnectionPrefix = 'No connection established. ';
 
 /** Whether the call was never sent, because grpc-js had no connection. */
-export const neverLeft = (error: Pick<ServiceError, 'code' | 'details'>): boolean =>
-  error.code === status.UNAVAILABLE && error.details.startsWith(unconnected);
+export const wasNeverSent = (error: Pick<ServiceError, 'code' | 'details'>): boolean =>
+  error.code === status.UNAVAILABLE && error.details.startsWith(noConnectionPrefix);
 
 /** Strips the boilerplate that grpc-js adds to connection errors. */
-const withoutFrame = (details: string): string =>
+const stripGrpcBoilerplate = (details: string): string =>
   details.replace(/^No connection established\. Last error: (Error: )?/, '').replace(/\.? ?Resolution note: ?$/, '');

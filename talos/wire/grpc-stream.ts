@@ -1,8 +1,8 @@
 import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
-import { CallEnd, type CallOptions } from './call-end.ts';
+import { CallDeadline, type CallOptions } from './call-end.ts';
 import { envelopeError } from './envelope-error.ts';
-import { contextOf, faultOfCall, onFailure, refuseClosed, routeOf } from './grpc-call.ts';
+import { contextOf, faultOfCall, onFailure, routingMetadata, throwIfClosed } from './grpc-call.ts';
 import type { GrpcChannel } from './grpc-channel.ts';
 import { faultOfGrpc } from './grpc-fault.ts';
 import { grpcMethod } from './grpc-service.ts';
@@ -34,22 +34,28 @@ export async function* openServerStream<Input extends DescMessage, Output extend
     budget?.spend(bytes.length);
     return responseDeserialize(bytes);
   };
-  const end = new CallEnd(options, isEndless ? 'first' : budget === undefined ? 'silence' : 'whole', channel);
+  const end = new CallDeadline(options, isEndless ? 'first' : budget === undefined ? 'silence' : 'whole', channel);
   const context = contextOf(channel, method, options);
-  let isBegun = false;
+  let hasStarted = false;
   try {
     for (let left = channel.endpointCount; ; left -= 1) {
-      refuseClosed(channel, context);
+      throwIfClosed(channel, context);
       const { line } = channel;
       let bytesReadBefore = line.connection.bytesRead;
       const sent = create(method.input, request);
-      const call = line.client.makeServerStreamRequest(path, requestSerialize, deserialize, sent, routeOf(channel));
+      const call = line.client.makeServerStreamRequest(
+        path,
+        requestSerialize,
+        deserialize,
+        sent,
+        routingMetadata(channel),
+      );
       // After the loop exits, the cancellation error would otherwise be unhandled.
       call.on('error', () => undefined);
       end.attach(call);
       try {
         for await (const message of call as AsyncIterable<MessageShape<Output>>) {
-          isBegun = true;
+          hasStarted = true;
           end.pauseIdleTimeout();
           const error = envelopeError(message);
           if (error !== undefined) throw faultOfGrpc(error, context);
@@ -60,7 +66,7 @@ export async function* openServerStream<Input extends DescMessage, Output extend
         return;
       } catch (thrown) {
         const again = onFailure(thrown, { channel, line, end, bytesReadBefore });
-        if (isBegun || left <= 1 || again === 'stop') throw faultOfCall(thrown, end, context);
+        if (hasStarted || left <= 1 || again === 'stop') throw faultOfCall(thrown, end, context);
       } finally {
         call.cancel();
       }

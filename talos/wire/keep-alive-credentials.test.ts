@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { connectTalos } from '../client/talos-client.ts';
 import { VersionResponseSchema } from '../gen/machine/machine_pb.ts';
-import { createAuthority } from '../keys/certificates/certificate.ts';
+import { createCa } from '../keys/certificates/certificate.ts';
 import { serveTalos } from '../testing/serve-talos.ts';
 import { trueRandom } from '../testing/true-random.ts';
 
@@ -23,7 +23,7 @@ function timersOf(port: number): { what: number; hundredths: number }[] {
 
 describe('a connection to Talos', () => {
   it('sends a TCP keepalive after five idle seconds', async () => {
-    const authority = await createAuthority({ kind: 'ed25519' }, { clock, random: trueRandom });
+    const authority = await createCa({ kind: 'ed25519' }, { clock, random: trueRandom });
     const server = await serveTalos({
       authority,
       demandsClientCertificate: false,

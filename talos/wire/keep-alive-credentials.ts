@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { ChannelCredentials } from '@grpc/grpc-js';
 import { seconds } from '../../core/values/millis.ts';
-import type { LineConnection } from './grpc-channel.ts';
+import type { EndpointConnection } from './grpc-channel.ts';
 
 type CreateConnector = ChannelCredentials['_createSecureConnector'];
 
@@ -10,10 +10,10 @@ type CreateConnector = ChannelCredentials['_createSecureConnector'];
  * TCP_KEEPCNT 10), so a dead peer is detected after 15 s. HTTP/2 pings are not an option: Talos allows one every five
  * minutes and disconnects clients that send more (ENHANCE_YOUR_CALM).
  */
-const quiet = seconds(5);
+const keepAliveIdle = seconds(5);
 
 /** Wraps credentials to enable TCP keepalive and to expose the underlying socket. */
-export class KeepAliveCredentials extends ChannelCredentials implements LineConnection {
+export class KeepAliveCredentials extends ChannelCredentials implements EndpointConnection {
   readonly #inner: ChannelCredentials;
   #socket: Socket | undefined;
 
@@ -42,7 +42,7 @@ export class KeepAliveCredentials extends ChannelCredentials implements LineConn
     const connector = this.#inner._createSecureConnector(...about);
     return {
       connect: (socket) => {
-        socket.setKeepAlive(true, quiet);
+        socket.setKeepAlive(true, keepAliveIdle);
         this.#socket = socket;
         return connector.connect(socket);
       },

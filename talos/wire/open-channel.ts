@@ -4,8 +4,8 @@ import { type ChannelCredentials, type ChannelOptions, Client, credentials } fro
 import type { Endpoint } from '../../core/ports.ts';
 import { opensslPem } from '../keys/certificates/private-key.ts';
 import type { TalosKeys } from '../keys/talos-keys.ts';
-import { anybody } from './anybody.ts';
-import { GrpcChannel, type GrpcLine } from './grpc-channel.ts';
+import { anonymousTlsContext } from './anybody.ts';
+import { GrpcChannel, type GrpcEndpoint } from './grpc-channel.ts';
 import { KeepAliveCredentials } from './keep-alive-credentials.ts';
 import { PinnedCredentials } from './pinned-credentials.ts';
 
@@ -29,10 +29,10 @@ export interface TalosTarget {
 /** The port of apid, and of the maintenance service before there is a config. */
 const apidPort = 50_000;
 
-type Place = Pick<TalosTarget, 'address' | 'port'>;
+type HostPort = Pick<TalosTarget, 'address' | 'port'>;
 
-export const portOf = ({ port = apidPort }: Place): number => port;
-export const hostAndPort = (place: Place): string =>
+export const portOf = ({ port = apidPort }: HostPort): number => port;
+export const hostAndPort = (place: HostPort): string =>
   isIPv6(place.address) ? `[${place.address}]:${portOf(place)}` : `${place.address}:${portOf(place)}`;
 
 const options: ChannelOptions = {
@@ -51,7 +51,7 @@ const options: ChannelOptions = {
 };
 
 /** Message size limit for an unauthenticated peer, whose real responses are small. */
-const mostOfStranger = 1024 * 1024;
+const maxUnauthenticatedMessageBytes = 1024 * 1024;
 
 /**
  * The TLS server name (SNI). grpc-js would send the IP address, which RFC 6066 section 3 forbids. Talos has only one
@@ -63,19 +63,19 @@ const serverName = 'talos';
 export function openChannel(target: TalosTarget): GrpcChannel {
   const { via: [first, ...rest] = [], keys } = target;
   if (first === undefined || keys === undefined) {
-    return new GrpcChannel({ at: hostAndPort(target), lines: [openLine(target, target)] });
+    return new GrpcChannel({ at: hostAndPort(target), lines: [openEndpoint(target, target)] });
   }
-  const lines = [openLine(first, target), ...rest.map((endpoint) => openLine(endpoint, target))] as const;
+  const lines = [openEndpoint(first, target), ...rest.map((endpoint) => openEndpoint(endpoint, target))] as const;
   return new GrpcChannel({ at: target.address, node: target.address, lines });
 }
 
-function openLine(place: Place, target: TalosTarget): GrpcLine {
+function openEndpoint(place: HostPort, target: TalosTarget): GrpcEndpoint {
   const at = hostAndPort(place);
   const scheme = isIPv4(place.address) ? 'ipv4' : isIPv6(place.address) ? 'ipv6' : 'dns';
-  const connection = new KeepAliveCredentials(secureLine(place, target));
+  const connection = new KeepAliveCredentials(tlsCredentials(place, target));
   const client = new Client(`${scheme}:${at}`, connection, {
     ...options,
-    ...(target.keys === undefined ? { 'grpc.max_receive_message_length': mostOfStranger } : {}),
+    ...(target.keys === undefined ? { 'grpc.max_receive_message_length': maxUnauthenticatedMessageBytes } : {}),
     'grpc.ssl_target_name_override': serverName,
   });
   return { client, at, connection };
@@ -86,7 +86,7 @@ const minVersion = 'TLSv1.2';
 /** Caches TLS contexts: creating one costs half a handshake, and all machines use the same credentials. */
 const contexts = new WeakMap<object, ReturnType<typeof createSecureContext>>();
 
-function secureLine({ address }: Place, { keys, pinned }: TalosTarget): ChannelCredentials {
+function tlsCredentials({ address }: HostPort, { keys, pinned }: TalosTarget): ChannelCredentials {
   if (keys !== undefined) {
     const { ca, cert, key } = keys;
     const context = contexts.get(keys) ?? createSecureContext({ ca, cert, key: opensslPem(key), minVersion });
@@ -95,7 +95,9 @@ function secureLine({ address }: Place, { keys, pinned }: TalosTarget): ChannelC
       checkServerIdentity: (_, shown) => checkServerIdentity(address, shown),
     });
   }
-  const unjudged = credentials.createFromSecureContext(anybody(minVersion), { rejectUnauthorized: false });
+  const unverified = credentials.createFromSecureContext(anonymousTlsContext(minVersion), {
+    rejectUnauthorized: false,
+  });
   // The signing CA exists only in the machine's memory and is not sent, so the certificate can only be pinned.
-  return pinned === undefined ? unjudged : new PinnedCredentials(unjudged, pinned);
+  return pinned === undefined ? unverified : new PinnedCredentials(unverified, pinned);
 }

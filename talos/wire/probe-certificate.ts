@@ -3,7 +3,7 @@ import type { TalosTarget } from './open-channel.ts';
 import { type ProbeOptions, probeTls } from './probe-tls.ts';
 
 /** The unverified certificate that a machine presents. */
-export interface ShownCertificate {
+export interface PresentedCertificate {
   /** As printed on the machine's console: base64 SHA-256 of the SubjectPublicKeyInfo (RFC 5280 4.1). */
   readonly fingerprint: string;
   readonly pem: string;
@@ -13,7 +13,7 @@ export interface ShownCertificate {
 export const probeCertificate = (
   target: Pick<TalosTarget, 'address' | 'port'>,
   options: ProbeOptions = {},
-): Promise<ShownCertificate> =>
+): Promise<PresentedCertificate> =>
   probeTls(target, options, {
     minVersion: 'TLSv1.2',
     watch: (socket, learn, fail) =>

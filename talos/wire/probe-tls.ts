@@ -1,6 +1,6 @@
 import { connect, type SecureVersion, type TLSSocket } from 'node:tls';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import { anybody } from './anybody.ts';
+import { anonymousTlsContext } from './anybody.ts';
 import { hostAndPort, portOf, type TalosTarget } from './open-channel.ts';
 import { talosCancelled, talosUnreachable } from './talos-faults.ts';
 
@@ -36,7 +36,7 @@ export function probeTls<Learned>(
     host: target.address,
     port: portOf(target),
     rejectUnauthorized: false,
-    secureContext: anybody(minVersion),
+    secureContext: anonymousTlsContext(minVersion),
     ALPNProtocols: ['h2'],
   });
   watch(socket, learned.resolve, fail);

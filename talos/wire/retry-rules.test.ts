@@ -1,12 +1,12 @@
 import { status } from '@grpc/grpc-js';
 import { describe, expect, it } from 'vitest';
-import { meaningOf, retryRules, ruleFor } from './retry-rules.ts';
+import { retryActionOf, retryRules, ruleFor } from './retry-rules.ts';
 
 const about = { at: '10.0.0.11:50000', call: 'Bootstrap', reason: 'because' };
 
 describe('the retry rules', () => {
   it('produce faults whose kind agrees with the rule', () => {
-    for (const { means, fault } of retryRules) expect(meaningOf(fault(about))).toBe(means);
+    for (const { means, fault } of retryRules) expect(retryActionOf(fault(about))).toBe(means);
   });
 
   it('cover every status of every call, including unknown statuses', () => {

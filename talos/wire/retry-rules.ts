@@ -18,14 +18,14 @@ import {
 } from './talos-faults.ts';
 
 /** How to handle a failed call: retry later, treat it as already done, or give up. */
-export type Meaning = 'wait' | 'done' | 'stop';
+export type RetryAction = 'wait' | 'done' | 'stop';
 
 export interface RetryRule {
   /** Method names. Defaults to all methods. */
   readonly calls?: readonly string[];
   readonly code: status;
   readonly text?: RegExp;
-  readonly means: Meaning;
+  readonly means: RetryAction;
   readonly fault: typeof talosRefused;
 }
 
@@ -129,5 +129,5 @@ export function ruleFor({ code, call, details }: { code: status; call: string; d
 const doneCodes: readonly string[] = ['talos/already-exists', 'talos/already-gone'];
 
 /** Classifies a fault for retrying. */
-export const meaningOf = ({ kind, code }: Fault): Meaning =>
+export const retryActionOf = ({ kind, code }: Fault): RetryAction =>
   kind === 'environment' ? 'wait' : doneCodes.includes(code) ? 'done' : 'stop';

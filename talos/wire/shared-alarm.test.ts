@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
-import { SharedAlarm } from './shared-alarm.ts';
+import { SharedTimer } from './shared-alarm.ts';
 
-const timer = new SharedAlarm();
+const timer = new SharedTimer();
 const ringOf = (span: number) => new Promise<void>((resolve) => void timer.schedule(millis(span), resolve));
 
-describe('SharedAlarm', () => {
+describe('SharedTimer', () => {
   it('fires every callback, including one added later, and never early', async () => {
     const before = performance.now();
     const first = ringOf(20).then(() => performance.now());

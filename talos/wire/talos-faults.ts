@@ -10,7 +10,7 @@ interface Call {
 }
 
 /** Read-only operations, which change nothing however they end. */
-const readingCalls: ReadonlySet<string> = new Set([
+const readOnlyCalls: ReadonlySet<string> = new Set([
   'a TLS handshake',
   'a resource read',
   'Version',
@@ -38,7 +38,7 @@ const readingCalls: ReadonlySet<string> = new Set([
 
 const unchanged = () => 'Nothing was changed by this call.';
 const unknown = ({ call }: Call) =>
-  readingCalls.has(call) ? unchanged() : `It is unknown whether ${call} took effect until the machine is read again.`;
+  readOnlyCalls.has(call) ? unchanged() : `It is unknown whether ${call} took effect until the machine is read again.`;
 
 export const talosUnreachable = defineFault<Call>('talos/unreachable', {
   kind: 'environment',
@@ -75,7 +75,7 @@ export const talosNotFound = defineFault<Call>('talos/not-found', {
   remedy: () => "Wait and retry. If the error persists, check the machine's console.",
 });
 
-export const talosGarbled = defineFault<Call>('talos/garbled', {
+export const talosInvalidResponse = defineFault<Call>('talos/garbled', {
   kind: 'environment',
   title: ({ at, call, reason }) => `Invalid response to ${call} from ${at}: ${reason}`,
   state: unknown,
@@ -177,7 +177,7 @@ export const talosFingerprintMismatch = defineFault<{ at: string; expected: stri
   },
 );
 
-export const talosStreamCut = defineFault<Call>('talos/stream-cut', {
+export const talosStreamTruncated = defineFault<Call>('talos/stream-cut', {
   kind: 'environment',
   title: ({ at, call, reason }) => `The response to ${call} from ${at} was truncated: ${reason}`,
   state: unknown,

@@ -1,8 +1,8 @@
 import { runCommand } from '../firmware/run-command.ts';
 
 /** The addresses of the test network, for the boot server, the rack and the attacker. */
-export const attacked = {
-  /** The rack number that `startSite` requires, and the ports derived from it. */
+export const attackLayout = {
+  /** The rack number that `startTestRack` requires, and the ports derived from it. */
   number: 211,
   ports: { dhcp: 20_211, tftp: 22_211, http: 23_211 },
 
@@ -60,15 +60,15 @@ export class AttackNetwork {
       await this.#ip(host, 'link set eth1 up');
     }
     await this.#ip('rack', 'link set br0 up');
-    await this.#ip('server', `address add ${attacked.server}/22 dev eth1`);
+    await this.#ip('server', `address add ${attackLayout.server}/22 dev eth1`);
     await this.#ip('rack', 'address add 10.77.0.1/22 dev br0');
-    await this.#ip('rack', `route add local ${attacked.machines} dev lo`);
+    await this.#ip('rack', `route add local ${attackLayout.machines} dev lo`);
     // One kernel serves all addresses of the rack. Without this they would share the limit of one ICMP error per
     // second, and the MTU probe depends on those errors.
     const unlimited = 'echo 0 > /proc/sys/net/ipv4/icmp_ratemask';
     await runCommand('ip', ['netns', 'exec', this.#nameOf('rack'), 'sh', '-c', unlimited]);
     await this.#ip('stranger', 'address add 10.77.3.1/22 dev eth1');
-    await this.#ip('stranger', `route add local ${attacked.strangers} dev lo`);
+    await this.#ip('stranger', `route add local ${attackLayout.strangers} dev lo`);
   }
 
   #ip = (host: Host, command: string) => runCommand('ip', ['-n', this.#nameOf(host), ...command.split(' ')]);

@@ -3,8 +3,8 @@ import { minutes } from '../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import type { RackScenario } from '../../simulator/scenario.ts';
 import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
-import type { Site, SiteRun } from '../sim/site/start-site.ts';
-import { visitSite } from '../sim/site/visit-site.ts';
+import type { CommandRun, TestRack } from '../sim/site/start-site.ts';
+import { withTestRack } from '../sim/site/visit-site.ts';
 
 let number = 60;
 const size = { controlPlanes: 1, workers: 0 };
@@ -15,9 +15,9 @@ const size = { controlPlanes: 1, workers: 0 };
  */
 const besideClone = (
   { on, isTrusted }: { on: readonly ('cp-1' | 'clone')[]; isTrusted: boolean },
-  visit: (site: Site) => Promise<void>,
+  visit: (testRack: TestRack) => Promise<void>,
 ) =>
-  visitSite(
+  withTestRack(
     ++number,
     {
       change: (scenario) => withClone(resizeScenario(scenario, size)),
@@ -26,9 +26,10 @@ const besideClone = (
         return isTrusted ? file : file.replace(/^ *trustedBecause: .*\n/m, '');
       },
     },
-    async (site) => {
-      for (const name of ['cp-1', 'clone'] as const) if (!on.includes(name)) await site.rack.machine(name).powerOff();
-      await visit(site);
+    async (testRack) => {
+      for (const name of ['cp-1', 'clone'] as const)
+        if (!on.includes(name)) await testRack.rack.machine(name).powerOff();
+      await visit(testRack);
     },
   );
 
@@ -38,55 +39,55 @@ function withClone(scenario: RackScenario): RackScenario {
   return { ...scenario, machines: [...scenario.machines, clone] };
 }
 
-const configsOf = ({ rack }: Site, name: string) => rack.statistics().machines.get(name)?.appliedConfigs;
+const configsOf = ({ rack }: TestRack, name: string) => rack.statistics().machines.get(name)?.appliedConfigs;
 const yes = ['--yes', '--confirm', 'demo', '--wait', '3'];
-const shownIn = ({ events }: SiteRun) =>
+const shownIn = ({ events }: CommandRun) =>
   events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.machines : []))[0];
 
 describe('an impostor that copies the identifiers of a control plane', () => {
   it.concurrent('gets no secrets while both answer, even on a trusted network or in a later run, and both are reported', () =>
-    besideClone({ on: ['cp-1', 'clone'], isTrusted: true }, async (site) => {
+    besideClone({ on: ['cp-1', 'clone'], isTrusted: true }, async (testRack) => {
       // The first one to boot is alone for a moment, so the plan is not approved until both answer.
-      await site.run(['serve', 'rack.yaml'], {
+      await testRack.run(['serve', 'rack.yaml'], {
         onEvent: (event, interrupt) => {
           // The rack's unknown machine is also held, much earlier.
           if (event.type === 'machine.held' && event.reason.startsWith('several machines')) interrupt();
         },
       });
-      await site.clock.sleep(minutes(6));
-      const run = await site.up(yes);
+      await testRack.clock.sleep(minutes(6));
+      const run = await testRack.up(yes);
       expectExit(run, 6);
       expect(faultsOf(run)[0]?.title).toMatch(/cp-1.*\.1\.11 presents certificate \S{44}, \S+\.1\.66 presents/s);
-      expect([configsOf(site, 'cp-1'), configsOf(site, 'clone')]).toEqual([0, 0]);
+      expect([configsOf(testRack, 'cp-1'), configsOf(testRack, 'clone')]).toEqual([0, 0]);
     }));
 
   it.concurrent('gets no secrets before the real machine is up', () =>
-    besideClone({ on: ['clone'], isTrusted: false }, async (site) => {
-      const run = await site.up(yes);
+    besideClone({ on: ['clone'], isTrusted: false }, async (testRack) => {
+      const run = await testRack.up(yes);
       expectExit(run, 3, 'installer/not-compared');
       expect(shownIn(run)?.known?.kind).toBe('claimed');
       const other = `cp-1=${'A'.repeat(43)}=`;
-      expectExit(await site.up([...yes, '--fingerprint', other]), 3, 'installer/checks-failed');
-      expect(configsOf(site, 'clone')).toBe(0);
+      expectExit(await testRack.up([...yes, '--fingerprint', other]), 3, 'installer/checks-failed');
+      expect(configsOf(testRack, 'clone')).toBe(0);
     }));
 
   it.concurrent('gets no secrets by replacing an approved machine before the run is resumed', () =>
-    besideClone({ on: ['cp-1'], isTrusted: false }, async (site) => {
-      const planned = await site.run(['plan', 'install', 'rack.yaml', '--out', 'plan', '--output', 'json']);
+    besideClone({ on: ['cp-1'], isTrusted: false }, async (testRack) => {
+      const planned = await testRack.run(['plan', 'install', 'rack.yaml', '--out', 'plan', '--output', 'json']);
       const compared = ['--fingerprint', `cp-1=${shownIn(planned)?.fingerprint}`];
-      const first = await site.up([...yes, ...compared], {
+      const first = await testRack.up([...yes, ...compared], {
         onEvent: ({ type }, _, kill) => {
           if (type === 'plan.approved') kill();
         },
       });
       expectExit(first, 'SIGKILL');
       expect(shownIn(first)?.known?.kind).toBe('compared');
-      await site.rack.machine('cp-1').powerOff();
-      site.rack.machine('clone').powerOn();
+      await testRack.rack.machine('cp-1').powerOff();
+      testRack.rack.machine('clone').powerOn();
 
-      expectExit(await site.up(yes), 3, 'installer/not-compared');
-      expectExit(await site.up([...yes, ...compared]), 3, 'installer/checks-failed');
-      expectExit(await site.run(['apply', 'plan', ...yes]), 3, 'installer/facts-changed');
-      expect(configsOf(site, 'clone')).toBe(0);
+      expectExit(await testRack.up(yes), 3, 'installer/not-compared');
+      expectExit(await testRack.up([...yes, ...compared]), 3, 'installer/checks-failed');
+      expectExit(await testRack.run(['apply', 'plan', ...yes]), 3, 'installer/facts-changed');
+      expect(configsOf(testRack, 'clone')).toBe(0);
     }));
 });

@@ -6,8 +6,8 @@ import { resolve } from 'node:path';
 import { demoMachines } from '../../simulator/demo-rack.ts';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { describeRun } from '../sim/site/expect-exit.ts';
-import { startSite } from '../sim/site/start-site.ts';
-import { attacked } from './attack-network.ts';
+import { startTestRack } from '../sim/site/start-site.ts';
+import { attackLayout } from './attack-network.ts';
 import { type ProcessReport, reportName } from './process-report.ts';
 
 export interface InstallReport extends ProcessReport {
@@ -17,12 +17,12 @@ export interface InstallReport extends ProcessReport {
   readonly about: string;
 }
 
-const { number } = attacked;
+const { number } = attackLayout;
 const [dhcp, ...launch] = process.argv.slice(2);
 const size = { controlPlanes: 1, workers: 0 };
 const onWire = (text: string) => text.replaceAll(`127.${number}.`, '10.77.');
 
-const site = await startSite({
+const testRack = await startTestRack({
   number,
   speed: 20,
   launch: [...launch, process.execPath, '--import', resolve('dist/test/attack/watch-process.js')],
@@ -38,13 +38,13 @@ const site = await startSite({
         prefixLength: 22,
         ...(dhcp === 'full' ? { givesAddresses: false } : {}),
       },
-      bootServer: { ...bootServer, address: attacked.server },
+      bootServer: { ...bootServer, address: attackLayout.server },
     };
   },
   changeFile: (text) =>
     onWire(resizeRackFile(text, size))
       .replace('interface: lo', 'interface: eth1')
-      .replace('subnet: 127.0.0.0/8', `subnet: ${attacked.subnet}`)
+      .replace('subnet: 127.0.0.0/8', `subnet: ${attackLayout.subnet}`)
       .replace('boot:\n', dhcp === 'full' ? 'boot:\n  dhcp: full\n  pool: 10.77.2.100-10.77.2.149\n' : 'boot:\n')
       .replace(/( *)uuid: .*/, `$&\n$1mac: ${demoMachines[0]?.mac}`),
 });
@@ -52,12 +52,12 @@ let report: InstallReport;
 try {
   const begun = performance.now();
   // Every address in the rack's range answers, including the unassigned VIP.
-  const run = await site.up(['--yes', '--confirm', 'demo', '--override', 'vip=the rack is simulated']);
+  const run = await testRack.up(['--yes', '--confirm', 'demo', '--override', 'vip=the rack is simulated']);
   const spanMillis = performance.now() - begun;
-  const measured = JSON.parse((await site.file(reportName)).text) as ProcessReport;
+  const measured = JSON.parse((await testRack.file(reportName)).text) as ProcessReport;
   report = { ...measured, exitCode: run.exitCode, spanMillis, about: describeRun(run) };
 } finally {
-  await site.close();
+  await testRack.close();
 }
 // Printed last: the reader kills this program, which would otherwise leave the temporary folder behind.
 console.log(JSON.stringify(report));

@@ -2,31 +2,31 @@ import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
 import { secondComputer, secondComputerWithKeys } from '../sim/site/second-computer.ts';
-import type { Site, SiteRun } from '../sim/site/start-site.ts';
-import { type SiteWish, visitSite, wipesOf } from '../sim/site/visit-site.ts';
+import type { CommandRun, TestRack } from '../sim/site/start-site.ts';
+import { type TestRackOptions, wipesOf, withTestRack } from '../sim/site/visit-site.ts';
 
 let number = 206;
-const atRack = (size: { controlPlanes: number; workers: number }, visit: (site: Site) => Promise<void>) => {
-  const wish: SiteWish = {
+const atRack = (size: { controlPlanes: number; workers: number }, visit: (testRack: TestRack) => Promise<void>) => {
+  const wish: TestRackOptions = {
     change: (scenario) => resizeScenario(scenario, size),
     changeFile: (text) => resizeRackFile(text, size),
   };
-  return visitSite(++number, wish, visit);
+  return withTestRack(++number, wish, visit);
 };
 const yes = ['--yes', '--confirm', 'demo'];
 
 describe('two concurrent operators', () => {
   it.concurrent('install no machine twice: the second is told who holds the lock, or that the machines are taken', () =>
-    atRack({ controlPlanes: 1, workers: 1 }, async (site) => {
-      const second = await secondComputer(site);
-      const others: Promise<SiteRun>[] = [];
-      const first = await site.up(yes, {
+    atRack({ controlPlanes: 1, workers: 1 }, async (testRack) => {
+      const second = await secondComputer(testRack);
+      const others: Promise<CommandRun>[] = [];
+      const first = await testRack.up(yes, {
         onEvent: (event) => {
           if (event.type !== 'step.started' || event.step !== 'install/cp-1') return;
           others.push(
-            site.up(yes),
-            site.run(['reset', 'node-1', 'rack.yaml', '--yes', '--confirm', 'node-1']),
-            site.run(['up', ...second, ...yes, '--wait', '5']),
+            testRack.up(yes),
+            testRack.run(['reset', 'node-1', 'rack.yaml', '--yes', '--confirm', 'node-1']),
+            testRack.run(['up', ...second, ...yes, '--wait', '5']),
           );
         },
       });
@@ -37,25 +37,25 @@ describe('two concurrent operators', () => {
       expect(faultsOf(elsewhere!)[0]?.title).toMatch(
         /cp-1.*belongs to another cluster, or another operator is installing it/,
       );
-      expect(site.rack.statistics()).toMatchObject({ bootstraps: 1, refusedBootstraps: 0 });
-      expect(['cp-1', 'node-1'].map((name) => wipesOf(site, name))).toEqual([1, 1]);
+      expect(testRack.rack.statistics()).toMatchObject({ bootstraps: 1, refusedBootstraps: 0 });
+      expect(['cp-1', 'node-1'].map((name) => wipesOf(testRack, name))).toEqual([1, 1]);
     }));
 
   it.concurrent('of one cluster never take two machines down at once, even from different computers', () =>
-    atRack({ controlPlanes: 1, workers: 2 }, async (site) => {
-      await site.changeFile((text) => text.replace('v1.13.9', 'v1.13.8'));
-      expectExit(await site.up(yes), 0);
-      await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
-      const killed = await site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
+    atRack({ controlPlanes: 1, workers: 2 }, async (testRack) => {
+      await testRack.changeFile((text) => text.replace('v1.13.9', 'v1.13.8'));
+      expectExit(await testRack.up(yes), 0);
+      await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+      const killed = await testRack.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
         onEvent: (event, _, kill) => {
           if (event.type === 'step.done' && event.step === 'claim-cluster') kill();
         },
       });
       expectExit(killed, 'SIGKILL');
-      const second = await secondComputerWithKeys(site);
+      const second = await secondComputerWithKeys(testRack);
       const runs = await Promise.all([
-        site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1']),
-        site.run(['upgrade', ...second, '--yes', '--machine', 'node-2']),
+        testRack.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1']),
+        testRack.run(['upgrade', ...second, '--yes', '--machine', 'node-2']),
       ]);
       expect(runs.map(({ exitCode }) => exitCode).toSorted()).toEqual([0, 5]);
       // The lock of the killed run is free immediately, and exactly one of the two acquires it.

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { expectExit } from '../sim/site/expect-exit.ts';
-import type { Site } from '../sim/site/start-site.ts';
-import { allWipes, visitSite } from '../sim/site/visit-site.ts';
+import type { TestRack } from '../sim/site/start-site.ts';
+import { allWipes, withTestRack } from '../sim/site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
-const atRack = (visit: (site: Site) => Promise<void>) =>
-  visitSite(
+const atRack = (visit: (testRack: TestRack) => Promise<void>) =>
+  withTestRack(
     210,
     { change: (scenario) => resizeScenario(scenario, size), changeFile: (text) => resizeRackFile(text, size) },
     visit,
@@ -18,37 +18,37 @@ const year = 365 * 24;
 
 describe("on the operator's computer", () => {
   it('secrets generated during a clock jump are applied to no machine, and every later run fails early', () =>
-    atRack(async (site) => {
+    atRack(async (testRack) => {
       // The fourth record starts the step that generates them, and the fifth confirms it.
       const leaps = [
         { after: 4, hours: 2 * year },
         { after: 5, hours: -2 * year },
       ];
-      expectExit(await site.up(undefined, { leaps }), 3, 'talos/authority-not-begun');
-      expectExit(await site.up(['--yes']), 3, 'talos/authority-not-begun');
-      expect(allWipes(site)).toBe(0);
+      expectExit(await testRack.up(undefined, { leaps }), 3, 'talos/authority-not-begun');
+      expectExit(await testRack.up(['--yes']), 3, 'talos/authority-not-begun');
+      expect(allWipes(testRack)).toBe(0);
     }));
 
   it('file modes do not depend on the umask, and a symlink into a world-writable folder is refused', () =>
-    atRack(async (site) => {
-      const state = join(site.folder, '.local/state/rackwright/demo');
+    atRack(async (testRack) => {
+      const state = join(testRack.folder, '.local/state/rackwright/demo');
       const rightsWith = async (umask: number) => {
-        const machine = site.rack.machine('cp-1');
+        const machine = testRack.rack.machine('cp-1');
         await machine.powerOff();
         machine.powerOn();
         const before = process.umask(umask);
         try {
-          expectExit(await site.up(undefined, { killAfter: 6 }), 'SIGKILL');
+          expectExit(await testRack.up(undefined, { killAfter: 6 }), 'SIGKILL');
         } finally {
           process.umask(before);
         }
-        const entries = await readdir(site.folder, { recursive: true, withFileTypes: true });
+        const entries = await readdir(testRack.folder, { recursive: true, withFileTypes: true });
         const own = entries
           .map((entry) => join(entry.parentPath, entry.name))
           .filter((path) => /\/\.(local|config)\//.test(path));
         const rights = await Promise.all(own.map(async (path) => [path, (await stat(path)).mode & 0o777] as const));
         await rm(state, { recursive: true });
-        await rm(join(site.folder, '.config'), { recursive: true });
+        await rm(join(testRack.folder, '.config'), { recursive: true });
         // Lock names and writer numbers differ from run to run.
         return rights.filter(([path]) => !/(writer|fence)-/.test(path)).toSorted();
       };
@@ -57,19 +57,19 @@ describe("on the operator's computer", () => {
       expect(open.filter(([, mode]) => (mode & 0o077) !== 0)).toEqual([]);
       expect(await rightsWith(0o077)).toEqual(open);
 
-      const foreign = join(site.folder, 'foreign');
+      const foreign = join(testRack.folder, 'foreign');
       await mkdir(foreign);
       await chmod(foreign, 0o777);
       await symlink(foreign, state);
-      expectExit(await site.up(), 3, 'platform/folder-open');
+      expectExit(await testRack.up(), 3, 'platform/folder-open');
       expect(await readdir(foreign)).toEqual([]);
     }));
 
   it('a tampered journal starts nothing, and the fault says what was found', () =>
-    atRack(async (site) => {
-      const state = join(site.folder, '.local/state/rackwright/demo');
+    atRack(async (testRack) => {
+      const state = join(testRack.folder, '.local/state/rackwright/demo');
       const journal = join(state, 'journal.jsonl');
-      for (const killAfter of [5, 1]) expectExit(await site.up(undefined, { killAfter }), 'SIGKILL');
+      for (const killAfter of [5, 1]) expectExit(await testRack.up(undefined, { killAfter }), 'SIGKILL');
       const whole = await readFile(journal, 'utf8');
       const lines = whole.split(/(?<=\n)/);
       const replaceWith = (text: string) => () => writeFile(journal, text);
@@ -85,8 +85,8 @@ describe("on the operator's computer", () => {
       for (const [code, exitCode, attack] of attacks) {
         await rm(journal, { recursive: true, force: true });
         await attack();
-        expectExit(await site.up(), exitCode, code);
+        expectExit(await testRack.up(), exitCode, code);
       }
-      expect(allWipes(site)).toBe(0);
+      expect(allWipes(testRack)).toBe(0);
     }));
 });

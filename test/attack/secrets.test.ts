@@ -7,7 +7,7 @@ import { clusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { leakFinder } from '../../talos/testing/find-leaks.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
-import { visitSite } from '../sim/site/visit-site.ts';
+import { withTestRack } from '../sim/site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
 /** Secrets that an operator has put into the patches of the rack file. */
@@ -40,51 +40,53 @@ const meant = /^(rack\.yaml|patch\.yaml|demo\.(kube|talos)config|\.config\/rackw
 
 describe('a complete install', () => {
   it('leaks no key, token or password to output or other files, and keeps its files private', () =>
-    visitSite(
+    withTestRack(
       209,
       {
         change: (scenario) => resizeScenario(scenario, size),
         changeFile: (text) => resizeRackFile(text, size) + patches,
       },
-      async (site) => {
-        await writeFile(join(site.folder, 'patch.yaml'), patch);
+      async (testRack) => {
+        await writeFile(join(testRack.folder, 'patch.yaml'), patch);
         // Anything that this process does not mask is not masked by the command that it starts either.
         process.umask(0);
         const runs = [
-          await site.run(['plan', 'install', 'rack.yaml', '--out', 'plan.json']),
-          await site.run(['up', 'rack.yaml', '-v', '--yes', '--confirm', 'demo'], plain),
-          await site.run(['up', 'rack.yaml', '-v', '--yes']),
-          await site.run(['status', 'rack.yaml'], plain),
+          await testRack.run(['plan', 'install', 'rack.yaml', '--out', 'plan.json']),
+          await testRack.run(['up', 'rack.yaml', '-v', '--yes', '--confirm', 'demo'], plain),
+          await testRack.run(['up', 'rack.yaml', '-v', '--yes']),
+          await testRack.run(['status', 'rack.yaml'], plain),
         ];
         expect(runs.map(({ exitCode }) => exitCode).slice(0, 3)).toEqual([2, 0, 0]);
         // A validation error gives the position, and not the value.
-        await writeFile(join(site.folder, 'patch.yaml'), patch.replace('op:', 'opp:'));
-        runs.push(await site.run(['up', 'rack.yaml', '--yes']));
-        await writeFile(join(site.folder, 'patch.yaml'), patch.replace('content:', 'content: :'));
-        runs.push(await site.run(['up', 'rack.yaml', '-v', '--yes'], plain));
+        await writeFile(join(testRack.folder, 'patch.yaml'), patch.replace('op:', 'opp:'));
+        runs.push(await testRack.run(['up', 'rack.yaml', '--yes']));
+        await writeFile(join(testRack.folder, 'patch.yaml'), patch.replace('content:', 'content: :'));
+        runs.push(await testRack.run(['up', 'rack.yaml', '-v', '--yes'], plain));
         expect(runs.slice(-2).map(({ exitCode }) => exitCode)).toEqual([4, 4]);
 
-        const identityPath = join(site.folder, '.config/rackwright/age.key');
-        const state = join(site.folder, '.local/state/rackwright/demo');
+        const identityPath = join(testRack.folder, '.config/rackwright/age.key');
+        const state = join(testRack.folder, '.local/state/rackwright/demo');
         const ports = { files: nodeFiles, clock: nodeClock, random: trueRandom };
         const secrets = (await clusterSecrets({ path: join(state, 'secrets.age'), identityPath, ...ports }).read())!;
         const identity = await readFile(identityPath, 'utf8');
         const leaksIn = leakFinder(secrets, { identity, ...own });
         for (const run of runs) expect([leaksIn(run.out), leaksIn(run.err)]).toEqual([[], []]);
         const kept: string[] = [];
-        for (const entry of await readdir(site.folder, { recursive: true, withFileTypes: true })) {
+        for (const entry of await readdir(testRack.folder, { recursive: true, withFileTypes: true })) {
           const path = join(entry.parentPath, entry.name);
-          const name = path.slice(site.folder.length + 1);
+          const name = path.slice(testRack.folder.length + 1);
           if (!entry.isFile() || meant.test(name)) continue;
           kept.push(name);
           expect([name, leaksIn(await readFile(path, 'latin1'))]).toEqual([name, []]);
         }
         const modeOf = async (path: string) => ((await stat(path)).mode & 0o777).toString(8);
-        const inState = kept.filter((name) => name.startsWith('.local/state')).map((name) => join(site.folder, name));
+        const inState = kept
+          .filter((name) => name.startsWith('.local/state'))
+          .map((name) => join(testRack.folder, name));
         const files = [
           ...inState,
           identityPath,
-          ...['plan.json', 'demo.kubeconfig', 'demo.talosconfig'].map((name) => join(site.folder, name)),
+          ...['plan.json', 'demo.kubeconfig', 'demo.talosconfig'].map((name) => join(testRack.folder, name)),
         ];
         for (const path of files) expect([path, await modeOf(path)]).toEqual([path, '600']);
         for (const path of [state, dirname(identityPath)]) expect([path, await modeOf(path)]).toEqual([path, '700']);

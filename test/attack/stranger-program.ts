@@ -11,17 +11,17 @@ import { bytesOfIpv4 } from '../../pxe/dhcp/ipv4-bytes.ts';
 import { ovmfHttpDiscover, ovmfPxeRequest } from '../../pxe/ovmf-requests.fixture.ts';
 import { demoMachines } from '../../simulator/demo-rack.ts';
 import { ListResponseSchema } from '../../talos/gen/cosi/resource/state_pb.ts';
-import { createAuthority } from '../../talos/keys/certificates/certificate.ts';
+import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
-import { attacked } from './attack-network.ts';
+import { attackLayout } from './attack-network.ts';
 
 const [kind = ''] = process.argv.slice(2);
-const { server, ports } = attacked;
+const { server, ports } = attackLayout;
 const ownAddress = (number: number) => `10.77.3.${1 + (number % 250)}`;
 
 const hex = (text = '') => Buffer.from(text.replaceAll(/[:-]/g, ''), 'hex');
-const invented = (number: number) => Uint8Array.of(2, 0, 0, number >> 16, number >> 8, number);
+const fakeMac = (number: number) => Uint8Array.of(2, 0, 0, number >> 16, number >> 8, number);
 
 /** Sends 500 DHCP messages per second. */
 async function sendDhcp(forged: (number: number) => DhcpPacket): Promise<never> {
@@ -33,7 +33,7 @@ async function sendDhcp(forged: (number: number) => DhcpPacket): Promise<never> 
 }
 
 /** Leases every address of the pool, and releases or declines the machine's address in its name. */
-function takeLeases(): Promise<never> {
+function exhaustLeases(): Promise<never> {
   const plain = withOptions(packetOf(ovmfPxeRequest), { 54: bytesOfIpv4(server), 60: undefined, 93: undefined });
   const [victim] = demoMachines;
   const [own, chaddr] = [(victim?.address ?? '').replace('127.', '10.'), hex(victim?.mac)];
@@ -42,7 +42,7 @@ function takeLeases(): Promise<never> {
     if (number % 10 === 8) return { ...withOptions(plain, { 50: bytesOfIpv4(own), 53: Uint8Array.of(4) }), chaddr };
     if (number % 10 === 9)
       return { ...withOptions(plain, { 50: undefined, 53: Uint8Array.of(7) }), chaddr, ciaddr: own };
-    const client = { ...plain, chaddr: invented(number % 500) };
+    const client = { ...plain, chaddr: fakeMac(number % 500) };
     const isRequest = Math.floor(number / 500) % 2 === 1;
     return withOptions(client, isRequest ? { 50: wished } : { 50: wished, 53: Uint8Array.of(1), 54: undefined });
   });
@@ -70,9 +70,9 @@ function floodDhcp(): Promise<never> {
   return sendDhcp((number) => {
     switch (number % 10) {
       case 0:
-        return { ...discover, chaddr: invented(number) };
+        return { ...discover, chaddr: fakeMac(number) };
       case 1:
-        return { ...itself, chaddr: invented(number) };
+        return { ...itself, chaddr: fakeMac(number) };
       case 2:
         return { ...itself, giaddr: '8.8.8.8' };
       case 3: {
@@ -80,7 +80,7 @@ function floodDhcp(): Promise<never> {
         return { ...claimed, chaddr: itself.chaddr };
       }
       case 4:
-        return withOptions(itself, { 97: Uint8Array.of(0, ...invented(number), ...invented(number), 1, 2, 3, 4) });
+        return withOptions(itself, { 97: Uint8Array.of(0, ...fakeMac(number), ...fakeMac(number), 1, 2, 3, 4) });
       default:
         return { ...itself, xid: number };
     }
@@ -115,8 +115,8 @@ async function holdDownloads(): Promise<never> {
 }
 
 /** Serves fake machines in maintenance mode that send endless responses which are slow to parse. */
-async function babbleAsTalos(): Promise<void> {
-  const authority = await createAuthority(
+async function floodTalosResponses(): Promise<void> {
+  const authority = await createCa(
     { kind: 'ed25519', organization: 'talos' },
     { clock: nodeClock, random: trueRandom },
   );
@@ -143,8 +143,8 @@ async function babbleAsTalos(): Promise<void> {
 
 const attacks: Readonly<Record<string, () => Promise<unknown>>> = {
   dhcp: floodDhcp,
-  leases: takeLeases,
+  leases: exhaustLeases,
   downloads: holdDownloads,
-  talos: babbleAsTalos,
+  talos: floodTalosResponses,
 };
 await attacks[kind]?.();

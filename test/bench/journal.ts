@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { Journal } from '../../core/journal/journal.ts';
-import { firstHash, type JournalRecord, sealEntry } from '../../core/journal/journal-entry.ts';
+import { firstHash, hashEntry, type JournalRecord } from '../../core/journal/journal-entry.ts';
 
 /** `npm run bench:journal`: measures replaying and querying a journal of 1,000 machines with 200 records each. */
 const machines = 1000;
@@ -57,7 +57,7 @@ function journalText(): string {
     const memory = { bootMark: '2026-01-01T00:00:00Z', disk: 'serial S64HNE0T500110', mac: '3c:ec:ef:77:01:10' };
     const record: JournalRecord =
       Math.floor(seq / machines) % 2 === 0 ? { type: 'step.started', step, memory } : { type: 'step.confirmed', step };
-    const entry = sealEntry({ seq, at: '2026-01-01T00:00:00.000Z', record, prev, fence: 1 });
+    const entry = hashEntry({ seq, at: '2026-01-01T00:00:00.000Z', record, prev, fence: 1 });
     prev = entry.hash;
     lines.push(JSON.stringify(entry));
   }

@@ -19,10 +19,10 @@ const commandLine = 'console=ttyS0 panic=1';
 const paddingBytes = 95_000_000;
 const ipxe = '/usr/lib/ipxe/ipxe.efi';
 /** Generous, because QEMU shares the host with other load. */
-const patienceMillis = 600_000;
+const timeoutMillis = 600_000;
 
 /** The prerequisites that this host lacks, if any. */
-export function whatPowerOnLacks(): string | undefined {
+export function missingPrerequisites(): string | undefined {
   if (process.getuid?.() !== 0) return 'network namespaces need root';
   const programs = ['ip', 'qemu-system-x86_64', 'dnsmasq', 'nginx', 'apt-get', 'cpio'].filter(
     (one) => !isInstalled(one),
@@ -33,20 +33,20 @@ export function whatPowerOnLacks(): string | undefined {
 }
 
 /** The methods by which Rackwright boots UEFI firmware without a loader. */
-const ways = {
+const bootMethods = {
   /** The one that docs/booting.md recommends. */
   recommended: { firmware: 'ovmf-pxe', lan: 'silent', words: 'a UKI over TFTP, alongside a DHCP server' },
   full: { firmware: 'ovmf-pxe', lan: 'none', words: 'a UKI over TFTP, with `boot.dhcp: full`' },
   http: { firmware: 'ovmf-http', lan: 'silent', words: 'a UKI over UEFI HTTP boot, alongside a DHCP server' },
 } as const satisfies Record<string, { firmware: Firmware; lan: Lan; words: string }>;
 
-export type Way = keyof typeof ways;
+export type BootMethod = keyof typeof bootMethods;
 
-export const wordsOf = (way: Way): string => ways[way].words;
+export const describeMethod = (way: BootMethod): string => bootMethods[way].words;
 
 /** Measures seconds from power-on of an OVMF machine in QEMU to its first kernel line. */
 export interface PowerOn {
-  ours(way: Way): Promise<number>;
+  ours(way: BootMethod): Promise<number>;
   /** dnsmasq serves the address and iPXE; iPXE fetches the kernel and initramfs from nginx. */
   peer(): Promise<number>;
 }
@@ -77,7 +77,7 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
         firmware,
         memoryMegabytes: 2048,
       });
-      await console.until('the kernel', patienceMillis, (printed) => printed.includes('Linux version') || undefined);
+      await console.until('the kernel', timeoutMillis, (printed) => printed.includes('Linux version') || undefined);
       return (performance.now() - begun) / 1000;
     } finally {
       await network.close();
@@ -85,8 +85,8 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
   };
   return {
     ours: (way) =>
-      boot(ways[way].firmware, async (network) => {
-        const { lan } = ways[way];
+      boot(bootMethods[way].firmware, async (network) => {
+        const { lan } = bootMethods[way];
         await network.startDhcpServer(lan);
         const config: BenchServer = {
           address: serverAddress,

@@ -23,7 +23,7 @@ function heapBytes(): number {
 
 const other = new BroadcastChannel('heap');
 
-async function tellCost(): Promise<void> {
+async function reportCost(): Promise<void> {
   const { user, system } = process.cpuUsage();
   other.postMessage('how much');
   const [{ data: ofThread }] = (await once(other, 'message')) as [{ data: number }];
@@ -32,7 +32,7 @@ async function tellCost(): Promise<void> {
 }
 
 if (isMainThread) {
-  process.on('message', () => void tellCost());
+  process.on('message', () => void reportCost());
   Object.assign(process.stdout, { isTTY: true, columns: 120, rows: 40 });
   Object.assign(process.stdin, { isTTY: true, setRawMode: () => process.stdin });
 } else other.addEventListener('message', () => other.postMessage(heapBytes()));

@@ -8,7 +8,7 @@ import { eventLogPath } from '../../bin/session/record-events.ts';
 import type { Event } from '../../core/event.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
 import { type Machine, machineIdOf } from '../../core/machines/machine.ts';
-import { inventoryIn, openInventory } from '../../rack/index.ts';
+import { inventoryPath, openInventory } from '../../rack/index.ts';
 import { largeRack } from '../../simulator/large-rack.ts';
 import type { MachineScenario } from '../../simulator/scenario.ts';
 
@@ -36,7 +36,7 @@ export class ScreenRack {
     const state = stateDirectoryOf('large', { HOME: folder });
     await mkdir(state, { recursive: true, mode: 0o700 });
     await lockDirectory(state);
-    const inventory = await openInventory(inventoryIn(state), nodeFiles);
+    const inventory = await openInventory(inventoryPath(state), nodeFiles);
     for (const machine of scenario.machines) inventory.note(seen(machine));
     await inventory.flush();
     const rack = new ScreenRack(

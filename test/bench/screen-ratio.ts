@@ -1,4 +1,4 @@
-import { startLargeSite } from '../sim/site/start-large-site.ts';
+import { startLargeTestRack } from '../sim/site/start-large-site.ts';
 
 /** Preloaded into a program to make its stdout look like a wide terminal. */
 const terminal = `data:text/javascript,Object.assign(process.stdout,{isTTY:true,columns:200,rows:50});process.env.TERM='xterm-256color';process.env.NODE_ENV='production'`;
@@ -10,7 +10,7 @@ const turns = ['screen', 'lines', 'lines', 'screen', 'lines', 'screen', 'screen'
 export async function measureInstalls(machines: number): Promise<Record<'screen' | 'lines', number>> {
   const took = { screen: 0, lines: 0 };
   for (const face of turns) {
-    const site = await startLargeSite({
+    const site = await startLargeTestRack({
       machines,
       speed: 1,
       isRealTime: true,

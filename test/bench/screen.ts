@@ -49,7 +49,7 @@ try {
 }
 if (process.argv[2] === undefined) {
   const { screen: drawn, lines } = await measureInstalls(100);
-  judge(
+  reportGoal(
     'install of 100',
     `${(drawn / lines).toFixed(3)} of ${lines.toFixed(0)} s without it`,
     `at most ${goal.ratio}`,
@@ -78,17 +78,17 @@ async function measure(child: ChildProcess, rack: ScreenRack): Promise<void> {
   const cpu = (100 * (after.cpuSeconds - before.cpuSeconds)) / took;
   const growth = (heap - heapBefore) / 1e6;
   console.log(`${machines} machines, ${eventsASecond} events a second, ${took.toFixed(0)} s, ${waits.length} keys`);
-  judge('CPU time', `${cpu.toFixed(1)} % of a core`, `at most ${goal.cpuPercent} %`, cpu <= goal.cpuPercent);
+  reportGoal('CPU time', `${cpu.toFixed(1)} % of a core`, `at most ${goal.cpuPercent} %`, cpu <= goal.cpuPercent);
   const spans = `${at(0.5, own).toFixed(0)} ms; 99th percentile ${slow.toFixed(0)} ms`;
-  judge('key to frame', spans, `under ${goal.keyMillis} ms`, slow < goal.keyMillis);
+  reportGoal('key to frame', spans, `under ${goal.keyMillis} ms`, slow < goal.keyMillis);
   const whole = ({ whole: wait }: Wait) => wait;
   console.log(`  including CPU wait: ${at(0.5, whole).toFixed(0)} ms; ${at(0.99, whole).toFixed(0)} ms`);
-  judge('whole-screen clears', String(clears), 'none', clears <= goal.clears);
+  reportGoal('whole-screen clears', String(clears), 'none', clears <= goal.clears);
   const grown = `${growth.toFixed(1)} MB, to ${(heap / 1e6).toFixed(0)} MB`;
-  judge('heap growth', grown, `under ${goal.growthMegabytes} MB`, growth < goal.growthMegabytes);
+  reportGoal('heap growth', grown, `under ${goal.growthMegabytes} MB`, growth < goal.growthMegabytes);
 }
 
-function judge(what: string, figure: string, wanted: string, isMet: boolean): void {
+function reportGoal(what: string, figure: string, wanted: string, isMet: boolean): void {
   console.log(`${what.padEnd(20)} ${figure.padEnd(38)} goal ${wanted}: ${isMet ? 'met' : 'missed'}`);
   if (!isMet) process.exitCode = 1;
 }
@@ -101,12 +101,12 @@ async function costOf(child: ChildProcess): Promise<ScreenCost> {
 
 /** The minimum of several samples, so that data being read during one does not count as growth. */
 async function heapOf(child: ChildProcess): Promise<number> {
-  const looks: number[] = [];
+  const samples: number[] = [];
   for (let look = 0; look < 4; look += 1) {
-    looks.push((await costOf(child)).heapBytes);
+    samples.push((await costOf(child)).heapBytes);
     await sleep(400);
   }
-  return Math.min(...looks);
+  return Math.min(...samples);
 }
 
 /** Appends events at a constant rate, catching up when this process was delayed. */

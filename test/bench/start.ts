@@ -32,7 +32,7 @@ const commands = [
 ];
 
 /** Preloaded into the program: writes its peak memory to descriptor 3 on exit. */
-const tellPeak = `process.on('exit', () => {
+const peakReporterSource = `process.on('exit', () => {
   const { readFileSync, writeSync } = require('node:fs');
   // Not maxRSS, which begins with that of the process that started this one.
   writeSync(3, /VmHWM:\\s*(\\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))[1]);
@@ -43,15 +43,15 @@ try {
   await bundle(join(folder, 'lib'));
   await copyFile('package.json', join(folder, 'package.json'));
   await copyFile('examples/three-nodes/rack.yaml', rackFile);
-  await sealKeys('rack-7');
+  await generateSecrets('rack-7');
   // Create the files that are next to the rack file once a cluster exists.
   for (const what of ['talosconfig', 'kubeconfig'])
     run([join(folder, 'lib/rackwright.js'), what, '--despite-clock', rackFile]);
-  const teller = join(folder, 'tell-peak.cjs');
-  await writeFile(teller, tellPeak);
+  const peakReporter = join(folder, 'tell-peak.cjs');
+  await writeFile(peakReporter, peakReporterSource);
   const empty = join(folder, 'empty.mjs');
   await writeFile(empty, '');
-  const peakOf = (argv: readonly string[]) => Number(run(['--require', teller, ...argv]).output[3]);
+  const peakOf = (argv: readonly string[]) => Number(run(['--require', peakReporter, ...argv]).output[3]);
   for (const command of commands) {
     const ours = [join(folder, 'lib/rackwright.js'), ...command];
     const costs = { ours: 0, nothing: 0 };
@@ -71,7 +71,7 @@ try {
 }
 
 /** Generates cluster secrets; without them `certs` would exit before doing its work. */
-async function sealKeys(rack: string): Promise<void> {
+async function generateSecrets(rack: string): Promise<void> {
   const [state, identityPath] = [stateDirectoryOf(rack, env), identityPathOf(env)];
   for (const path of [state, dirname(identityPath)]) await nodeWorld.files.makeDirectory(path, 0o700);
   await clusterSecrets({ path: `${state}/secrets.age`, identityPath, ...nodeWorld }).mint();

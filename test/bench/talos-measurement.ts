@@ -9,7 +9,7 @@ import {
   type CertificateAndKey,
   connectTalos,
   createAdminKeys,
-  createAuthority,
+  createCa,
   createSecrets,
   renderMachineConfig,
   type TalosKeys,
@@ -18,7 +18,7 @@ import { exampleRequest, exampleSpec } from '../../talos/testing/example-request
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 
 /** The JSON request for one Rackwright measurement, which runs in its own process to isolate its memory use. */
-interface Asked {
+interface MeasurementRequest {
   readonly what: 'configs' | 'secrets' | 'certificates' | 'clients' | 'server';
   readonly count: number;
   readonly contract: string;
@@ -29,7 +29,7 @@ interface Asked {
 
 const ports = { clock: nodeClock, random: nodeRandom };
 
-async function prepare({ what, count, contract, port = 0, keys }: Asked): Promise<() => Promise<unknown>> {
+async function prepare({ what, count, contract, port = 0, keys }: MeasurementRequest): Promise<() => Promise<unknown>> {
   switch (what) {
     case 'configs': {
       const requests = await machineRequests(count, contract);
@@ -38,7 +38,7 @@ async function prepare({ what, count, contract, port = 0, keys }: Asked): Promis
     case 'secrets':
       return () => repeat(count, () => createSecrets(ports));
     case 'certificates': {
-      const osCa = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+      const osCa = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
       return () => repeat(count, () => createAdminKeys({ osCa }, ports));
     }
     case 'clients': {
@@ -75,7 +75,7 @@ async function machineRequests(count: number, contract: string) {
   return machines.map((machine) => ({ ...exampleRequest('worker', small), spec, machine, secrets }));
 }
 
-const asked = JSON.parse(await text(process.stdin)) as Asked;
+const asked = JSON.parse(await text(process.stdin)) as MeasurementRequest;
 if (asked.what === 'server') {
   if (asked.authority === undefined) throw new Error('a server needs a CA');
   const version = create(VersionResponseSchema, { messages: [{ version: { tag: 'v1.13.9', arch: 'amd64' } }] });

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
-import { createAdminKeys, createAuthority } from '../../talos/index.ts';
+import { createAdminKeys, createCa } from '../../talos/index.ts';
 import { opensslPem } from '../../talos/keys/certificates/private-key.ts';
 import { buildGo } from '../peers/build-go.ts';
 
@@ -56,7 +56,7 @@ async function main(): Promise<void> {
     return undefined;
   });
   const ports = { clock: nodeClock, random: nodeRandom };
-  const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+  const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
   const keys = await createAdminKeys({ osCa: authority }, ports);
   const { port } = (await ours({ what: 'server', count: 0, authority })) as { port: number };
   const access = { endpoint: `127.0.0.1:${port}`, ca: keys.ca, cert: keys.cert, key: opensslPem(keys.key) };

@@ -14,19 +14,19 @@ const goal = { planSeconds: 10, megabytes: 500, lostSeconds: 2 };
 const requiredSeconds = 30;
 
 const removeProgram = await setup();
-const { startLargeSite } = await import('../sim/site/start-large-site.ts');
+const { startLargeTestRack } = await import('../sim/site/start-large-site.ts');
 const launch = [process.execPath, '--import', resolve('dist/test/attack/watch-process.js')];
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'os'];
 
 async function installed(size: number, isRealTime = false) {
-  const site = await startLargeSite({ machines: size, speed: 1, isRealTime, launch });
+  const site = await startLargeTestRack({ machines: size, speed: 1, isRealTime, launch });
   const { exitCode, events } = await site.up(['--yes', '--parallel', '200']);
   if (exitCode !== 0) throw new Error(`not installed: ${JSON.stringify(events.at(-1))}`);
   await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
   return site;
 }
 
-const judge = (what: string, figure: number, most: number) =>
+const reportGoal = (what: string, figure: number, most: number) =>
   console.log(
     `${what.padEnd(62)} ${figure.toFixed(1).padStart(7)}   goal ${most}: ${figure <= most ? 'met' : 'missed'}`,
   );
@@ -48,14 +48,14 @@ async function measurePlan(): Promise<void> {
   const passed = gates.find(({ gate, status }) => gate === 'boot-entry' && status === 'pass')?.machines.length;
   if (passed !== machines)
     throw new Error(`the gates of ${passed} machines have passed: ${JSON.stringify(events.at(-1))}`);
-  judge(`${machines} machines planned, with all gates evaluated, s`, planned - read, goal.planSeconds);
+  reportGoal(`${machines} machines planned, with all gates evaluated, s`, planned - read, goal.planSeconds);
   console.log(
     `  startup and initial read before that: ${read.toFixed(1)} s; total CPU time: ${cpuSeconds.toFixed(1)} s`,
   );
-  judge('peak resident memory, MB', memoryMebibytes * 1.048576, goal.megabytes);
+  reportGoal('peak resident memory, MB', memoryMebibytes * 1.048576, goal.megabytes);
 }
 
-async function measureLoss(): Promise<void> {
+async function measureOverhead(): Promise<void> {
   const site = await installed(7, true);
   const workers = [4, 5, 6, 7].map((at) => `m-000${at}`);
   /** Start and completion time of each step, in milliseconds of the rack's clock. */
@@ -76,7 +76,7 @@ async function measureLoss(): Promise<void> {
   const whole = (done.get('uncordon/m-0007') ?? NaN) - (done.get('backup-etcd') ?? NaN);
   const ours = (await Promise.all(own)).reduce((rest, span) => rest - span, whole);
   await site.close();
-  judge(
+  reportGoal(
     'overhead per machine, excluding required waits, s',
     ours / 1000 / workers.length - requiredSeconds,
     goal.lostSeconds,
@@ -84,5 +84,5 @@ async function measureLoss(): Promise<void> {
 }
 
 await measurePlan();
-await measureLoss();
+await measureOverhead();
 await removeProgram();

@@ -20,20 +20,20 @@ for (const name of readdirSync(folder)) {
   for (const { name: version, schema } of spec.versions) {
     let read: z.ZodType | undefined;
     schemas.set(`${spec.group}/${version} ${spec.names.kind}`, () => {
-      read ??= z.fromJSONSchema(closed(schema.openAPIV3Schema) as Parameters<typeof z.fromJSONSchema>[0]);
+      read ??= z.fromJSONSchema(strictSchema(schema.openAPIV3Schema) as Parameters<typeof z.fromJSONSchema>[0]);
       return read;
     });
   }
 }
 
 /** Makes unknown fields an error. The API server prunes them silently. */
-function closed(schema: unknown): unknown {
-  if (Array.isArray(schema)) return schema.map(closed);
+function strictSchema(schema: unknown): unknown {
+  if (Array.isArray(schema)) return schema.map(strictSchema);
   if (typeof schema !== 'object' || schema === null) return schema;
   const inner = Object.fromEntries(
     Object.entries(schema)
       .filter(([key]) => !key.startsWith('x-'))
-      .map(([key, value]) => [key, closed(value)]),
+      .map(([key, value]) => [key, strictSchema(value)]),
   );
   // A branch that constrains an object without listing all of its fields. zod treats it as an object only if it has a
   // type.
@@ -47,7 +47,7 @@ function closed(schema: unknown): unknown {
 }
 
 /** Validates an object against its CRD. Returns `undefined` if there is no CRD for its kind. */
-export function problemsOf(object: KubeObject): readonly string[] | undefined {
+export function crdProblems(object: KubeObject): readonly string[] | undefined {
   const schema = schemas.get(`${object.apiVersion} ${object.kind}`)?.();
   if (schema === undefined) return undefined;
   // The API server validates metadata itself.

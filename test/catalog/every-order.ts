@@ -3,9 +3,9 @@ import { catalog } from '../../cluster/catalog/catalog.ts';
 import { platformFacts } from '../../cluster/catalog/platform-facts.ts';
 import type { TreeFile } from '../../cluster/index.ts';
 import type { KubeObject } from '../../cluster/kube/kube-object.ts';
-import { orderService } from '../../cluster/services/order-service.ts';
+import { renderServiceInstance } from '../../cluster/services/order-service.ts';
 import { offeredCharts, serviceKinds } from '../../cluster/services/service-kinds.ts';
-import { orderTenant } from '../../cluster/tenants/order-tenant.ts';
+import { renderTenant } from '../../cluster/tenants/order-tenant.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 
 /** The longest names that are allowed. */
@@ -14,7 +14,7 @@ const tenant = `${outer}-${'b'.repeat(12)}`;
 const name = `c${'-'.repeat(18)}d`;
 
 /** The required values of each service kind. */
-export const said = new Map([
+export const requiredServiceValues = new Map([
   [
     'vm',
     new Map([
@@ -30,7 +30,7 @@ export const said = new Map([
 /**
  * The objects that Flux reads for a nested tenant with one service of every kind, all with the longest allowed names.
  */
-export const everyOrder = (spec: RackSpec): readonly KubeObject[] => objectsIn(everyOrderFile(spec));
+export const allServiceObjects = (spec: RackSpec): readonly KubeObject[] => objectsIn(allServiceFiles(spec));
 
 export const objectsIn = (files: readonly TreeFile[]): readonly KubeObject[] =>
   files
@@ -38,18 +38,18 @@ export const objectsIn = (files: readonly TreeFile[]): readonly KubeObject[] =>
     .flatMap(({ text }) => parseAllDocuments(text).map((one) => one.toJS() as KubeObject));
 
 /** The objects in the templates of all charts. Only their kinds are meaningful before Helm renders them. */
-export function everyTemplate(spec: RackSpec): readonly KubeObject[] {
+export function allTemplateObjects(spec: RackSpec): readonly KubeObject[] {
   const facts = platformFacts(spec, catalog);
   return offeredCharts(facts).flatMap((chart) => chart.objects({ name, namespace: 'tenant-a', values: {}, facts }));
 }
 
-function everyOrderFile(spec: RackSpec): readonly TreeFile[] {
+function allServiceFiles(spec: RackSpec): readonly TreeFile[] {
   const space = { cpu: '8', memory: '32Gi', storage: '1Ti' };
   const orders = [
-    orderTenant({ name: outer, ...space }, spec),
-    orderTenant({ name: 'b'.repeat(12), parent: outer, ...space }, spec),
+    renderTenant({ name: outer, ...space }, spec),
+    renderTenant({ name: 'b'.repeat(12), parent: outer, ...space }, spec),
     ...serviceKinds.map(({ id: kind }) =>
-      orderService({ kind, name, tenant, values: said.get(kind) ?? new Map() }, spec),
+      renderServiceInstance({ kind, name, tenant, values: requiredServiceValues.get(kind) ?? new Map() }, spec),
     ),
   ];
   return orders.flatMap(({ files }) => files);

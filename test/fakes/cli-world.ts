@@ -13,15 +13,21 @@ export class CliWorld implements World {
   readonly knockUdp = async () => 'silent' as const;
   readonly openHttp = () => Promise.reject(new Error('there is no network'));
   readonly runProgram = () => Promise.reject(new Error('there are no programs'));
-  readonly largeFiles = { append: absent, rename: absent, remove: absent, list: absent, scratch: absent };
-  readonly inScratchFolder = absent;
+  readonly largeFiles = {
+    append: unexpectedCall,
+    rename: unexpectedCall,
+    remove: unexpectedCall,
+    list: unexpectedCall,
+    scratch: unexpectedCall,
+  };
+  readonly inScratchFolder = unexpectedCall;
   readonly random = trueRandom;
-  readonly network = { interfaces: () => [], openUdp: absent, serveHttp: absent };
+  readonly network = { interfaces: () => [], openUdp: unexpectedCall, serveHttp: unexpectedCall };
   readonly host = {
     name: 'laptop',
-    portHolder: absent,
-    nftRuleset: absent,
-    freeBytes: absent,
+    portHolder: unexpectedCall,
+    nftRuleset: unexpectedCall,
+    freeBytes: unexpectedCall,
     isClockSynchronized: async (): Promise<boolean | undefined> => undefined,
     processes: { own: async () => undefined, hasEnded: async () => false },
   };
@@ -44,8 +50,8 @@ export class CliWorld implements World {
   writerOf = async () => undefined;
   onInterrupt = () => () => undefined;
   interruptKey = async () => undefined;
-  runHere = absent;
-  exit = absent;
+  runHere = unexpectedCall;
+  exit = unexpectedCall;
 
   #collect(to: 'out' | 'err'): Writable {
     return new Writable({
@@ -57,6 +63,6 @@ export class CliWorld implements World {
   }
 }
 
-function absent(): never {
+function unexpectedCall(): never {
   throw new Error('unexpected call on CliWorld');
 }

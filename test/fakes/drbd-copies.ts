@@ -1,13 +1,13 @@
 import type { Replica } from '../../cluster/index.ts';
 
-const cableOf = (one: string, other: string) => [one, other].toSorted().join();
+const linkKey = (one: string, other: string) => [one, other].toSorted().join();
 
 /**
  * Models the replicas of one DRBD volume without quorum. Each end detects a broken link on its own, and reports its
  * disk as UpToDate meanwhile. A write waits for every peer that the writer sees as connected. Two replicas that have
  * both been written refuse to reconnect (split brain).
  */
-export class DrbdCopies {
+export class DrbdReplicas {
   /** Every acknowledged write. */
   readonly written: number[] = [];
   readonly #names: readonly string[];
@@ -28,16 +28,16 @@ export class DrbdCopies {
   }
 
   cut(one: string, other: string): void {
-    this.#cut.add(cableOf(one, other));
+    this.#cut.add(linkKey(one, other));
   }
 
   /** One end detects the broken link. */
   notice(from: string, to: string): void {
-    if (this.#cut.has(cableOf(from, to))) this.#words.set(`${from}>${to}`, 'Connecting');
+    if (this.#cut.has(linkKey(from, to))) this.#words.set(`${from}>${to}`, 'Connecting');
   }
 
   mend(one: string, other: string): void {
-    this.#cut.delete(cableOf(one, other));
+    this.#cut.delete(linkKey(one, other));
     const isSplit = this.#lacks(one, other) && this.#lacks(other, one);
     for (const [from, to] of [
       [one, other],
@@ -50,14 +50,14 @@ export class DrbdCopies {
 
   write(from: string): void {
     const peers = this.#peersOf(from).filter((to) => this.#wordOf(from, to) === 'Connected');
-    if (this.#filled.has(from) || peers.some((to) => this.#cut.has(cableOf(from, to)))) return;
+    if (this.#filled.has(from) || peers.some((to) => this.#cut.has(linkKey(from, to)))) return;
     const write = this.written.push(this.written.length) - 1;
     for (const name of [from, ...peers]) this.#has.get(name)?.add(write);
   }
 
   catchUp(name: string): void {
     const source = this.#filled.get(name);
-    if (source === undefined || this.#cut.has(cableOf(name, source))) return;
+    if (source === undefined || this.#cut.has(linkKey(name, source))) return;
     for (const write of this.#has.get(source) ?? []) this.#has.get(name)?.add(write);
     this.#filled.delete(name);
   }

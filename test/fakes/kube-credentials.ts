@@ -1,6 +1,6 @@
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
-import { type CertificateAndKey, createAuthority, createLeaf } from '../../talos/keys/certificates/certificate.ts';
+import { type CertificateAndKey, createCa, createLeaf } from '../../talos/keys/certificates/certificate.ts';
 
 export interface KubeCredentials {
   readonly authority: CertificateAndKey;
@@ -12,7 +12,7 @@ export interface KubeCredentials {
 /** Creates a cluster CA and a server certificate for loopback. */
 export async function createKubeCredentials(): Promise<KubeCredentials> {
   const ports = { clock: nodeClock, random: nodeRandom };
-  const authority = await createAuthority({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports);
+  const authority = await createCa({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports);
   const leaf = { authority, kind: 'ecdsa-p256', hours: 1 } as const;
   const server = await createLeaf({ ...leaf, usage: 'server', addresses: ['127.0.0.1'] }, ports);
   const base64 = (text: string) => Buffer.from(text).toString('base64');

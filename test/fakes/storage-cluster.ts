@@ -1,6 +1,6 @@
 import { digList, digText, type KubeClient, type KubeObject } from '../../cluster/index.ts';
-import { carryOut } from '../../node-agent/carry-out.ts';
-import type { NodeWorld } from '../../node-agent/node-world.ts';
+import { runNodeCommand } from '../../node-agent/carry-out.ts';
+import type { NodeHost } from '../../node-agent/node-world.ts';
 import type { SimLinstor } from '../../simulator/linstor/sim-linstor.ts';
 
 /**
@@ -10,13 +10,13 @@ import type { SimLinstor } from '../../simulator/linstor/sim-linstor.ts';
 export function storageCluster(
   objects: KubeObject[],
   linstor: SimLinstor,
-  worldOf: (node: string) => NodeWorld,
+  worldOf: (node: string) => NodeHost,
 ): KubeClient {
   const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
   const ask = (method: string, path: string, body = {}) => {
-    const said = linstor.answer(method, path.slice(1), JSON.stringify(body));
-    if (said === undefined) throw new Error(`LINSTOR has no ${method} ${path}`);
-    return { isAccepted: said.status < 300, answer: JSON.parse(JSON.stringify(said.answer)) as unknown };
+    const response = linstor.answer(method, path.slice(1), JSON.stringify(body));
+    if (response === undefined) throw new Error(`LINSTOR has no ${method} ${path}`);
+    return { isAccepted: response.status < 300, answer: JSON.parse(JSON.stringify(response.answer)) as unknown };
   };
   const client: Partial<KubeClient> = {
     list: async (_version, kind) => objects.filter((one) => one.kind === kind),
@@ -37,7 +37,7 @@ export function storageCluster(
       const pod = find('Pod', name);
       const [order] = digList(digList(pod, 'spec', 'containers')[0], 'args');
       if (typeof order !== 'string') return name.replace('reader', 'writer');
-      return JSON.stringify(await carryOut(worldOf(digText(pod, 'spec', 'nodeName') ?? ''), order));
+      return JSON.stringify(await runNodeCommand(worldOf(digText(pod, 'spec', 'nodeName') ?? ''), order));
     },
     askService: async ({ path }) => ask('GET', path).answer,
     sendToService: async ({ path }, { method = 'POST', body }) => ask(method, path, body),

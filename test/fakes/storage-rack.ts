@@ -35,7 +35,7 @@ export const emptyDisk = (name: string, sizeBytes = 10n ** 12n): SimDisk =>
     signatures: [],
   });
 
-interface Wish {
+interface StorageRackOptions {
   /** `pools` is the `storage` key of the only class, and `storage` is that of the rack. */
   readonly pools: readonly object[];
   readonly storage?: { readonly driver?: string; readonly network?: string; readonly replicas?: number };
@@ -53,9 +53,9 @@ export class StorageRack {
   readonly #machines: readonly { name: string; disks: SimDisk[] }[];
   readonly #files = new MemoryFiles();
 
-  constructor(wish: Wish) {
-    const { disks = ['a1', 'a2', 'b1', 'b2'] } = wish;
-    this.spec = specOf(wish);
+  constructor(rackOptions: StorageRackOptions) {
+    const { disks = ['a1', 'a2', 'b1', 'b2'] } = rackOptions;
+    this.spec = specOf(rackOptions);
     this.#machines = this.spec.machines.map(({ name }) => ({ name, disks: disks.map((one) => emptyDisk(one)) }));
     const nodes = new Map(this.spec.machines.map((entry) => [entry.name, nodeOf(entry)]));
     this.linstor = new SimLinstor(this.#machines, {
@@ -63,7 +63,7 @@ export class StorageRack {
       find: (_v, _k, name) => nodes.get(name),
     });
     const drivers =
-      wish.storage?.driver === 'local'
+      rackOptions.storage?.driver === 'local'
         ? [running('DaemonSet', 'openebs/lvm-driver')]
         : ['Service', 'Deployment'].map((kind) => running(kind, 'linstor-controller'));
     const classes = platformLayers(this.spec)
@@ -79,8 +79,8 @@ export class StorageRack {
   }
 
   /** Simulates an edit of the rack file. */
-  rewrite(wish: Wish): void {
-    this.spec = specOf(wish);
+  rewrite(rackOptions: StorageRackOptions): void {
+    this.spec = specOf(rackOptions);
   }
 
   /**
@@ -129,7 +129,7 @@ export class StorageRack {
   }
 }
 
-const specOf = ({ pools, storage, nodes = 3 }: Wish): RackSpec =>
+const specOf = ({ pools, storage, nodes = 3 }: StorageRackOptions): RackSpec =>
   rackSpecSchema.parse({
     ...rackWith(storage?.driver === 'local' ? { without: ['linstor'], with: ['local-lvm', 'local-zfs'] } : {}),
     storage,

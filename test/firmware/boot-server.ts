@@ -105,7 +105,7 @@ const addresses =
         serverAddress,
         networks: [{ subnet: '10.98.0.0/24', pool: { first: ownAddress, last: ownAddress }, leaseTime: minutes(60) }],
         path: config.addresses.path,
-        besideOthers: true,
+        allowOtherServers: true,
       });
 const dhcp: DhcpMode =
   addresses === undefined

@@ -3,7 +3,7 @@ import type { Firmware } from './power-on.ts';
 import type { Lan } from './provisioning-network.ts';
 
 /** A boot method: how a machine gets from power-on to Linux. */
-export interface Way {
+export interface BootMethod {
   readonly id: string;
   readonly firmware: Firmware;
   readonly name: string;
@@ -30,19 +30,19 @@ export interface Way {
 
 const kernelByIpxe = ['talos-amd64.ipxe', 'talos-amd64.linux', 'talos-amd64.initrd'];
 /** EDK2 queries port 4011 only on the DHCP server that sent PXEClient. */
-const edk2Astray = { 'option-60': /PXE-E\d+: [^\r\n\x1b]*(?=[\r\n\x1b])/ };
+const edk2Failures = { 'option-60': /PXE-E\d+: [^\r\n\x1b]*(?=[\r\n\x1b])/ };
 /** iPXE uses the empty PXE offer that came with its address. */
-const ipxeAstray = { 'option-60': /Nothing to boot: No such file or directory/ };
+const ipxeFailures = { 'option-60': /Nothing to boot: No such file or directory/ };
 /**
  * The ROM prefers the file name that came with its address, unless an iPXE offer has a higher priority. A loader offer
  * has none.
  */
-const romAstray = { ...ipxeAstray, stale: /Connection timed out/ };
+const romFailures = { ...ipxeFailures, stale: /Connection timed out/ };
 
 /** On one line, so that it can be matched in console output. */
 export const maintenanceConfig = '{ apiVersion: v1alpha1, kind: KmsgLogConfig, name: proof }\n';
 
-export const ways: readonly Way[] = [
+export const bootMethods: readonly BootMethod[] = [
   {
     id: 'ovmf-http',
     firmware: 'ovmf-http',
@@ -54,21 +54,21 @@ export const ways: readonly Way[] = [
     firmware: 'ovmf-pxe',
     name: 'OVMF (EDK2) x64, PXE over TFTP',
     files: ['talos-amd64.efi'],
-    fails: edk2Astray,
+    fails: edk2Failures,
   },
   {
     id: 'aavmf-pxe',
     firmware: 'aavmf-pxe',
     name: 'AAVMF (EDK2) arm64, PXE over TFTP',
     files: ['talos-arm64.efi'],
-    fails: edk2Astray,
+    fails: edk2Failures,
   },
   {
     id: 'ipxe-rom',
     firmware: 'seabios',
     name: 'SeaBIOS with the iPXE ROM of QEMU’s network card',
     files: kernelByIpxe,
-    fails: ipxeAstray,
+    fails: ipxeFailures,
   },
   {
     id: 'undionly',
@@ -76,7 +76,7 @@ export const ways: readonly Way[] = [
     name: 'SeaBIOS, Debian’s undionly.kpxe over TFTP, then a DHCP request from iPXE',
     files: ['undionly.kpxe', ...kernelByIpxe],
     hidesIpxe: true,
-    fails: romAstray,
+    fails: romFailures,
   },
   {
     id: 'snponly',
@@ -84,7 +84,7 @@ export const ways: readonly Way[] = [
     name: 'OVMF x64, Debian’s snponly.efi over TFTP, then a DHCP request from iPXE',
     files: ['snponly.efi', ...kernelByIpxe],
     intent: { kind: 'boot', through: 'ipxe' },
-    fails: edk2Astray,
+    fails: edk2Failures,
   },
   {
     id: 'aavmf-http',
@@ -176,21 +176,21 @@ export const usualLans = ['silent', 'option-60', 'stale'] as const satisfies rea
 /** One machine, powered on once. */
 export interface Run {
   readonly id: string;
-  readonly way: Way;
+  readonly way: BootMethod;
   readonly lan: Lan;
   readonly isStranger: boolean;
 }
 
-const runsOf = (chosen: readonly Way[]): readonly Run[] =>
+const runsOf = (chosen: readonly BootMethod[]): readonly Run[] =>
   chosen.flatMap((way) =>
     (way.beside ?? usualLans).map((lan) => ({ id: `${way.id}-${lan}`, way, lan, isStranger: false })),
   );
 
 /** The order determines each machine's addresses, which appear in the captures. Append new runs at the end. */
 export const runs: readonly Run[] = [
-  ...runsOf(ways.filter(({ beside }) => beside === undefined).toReversed()),
-  ...ways
+  ...runsOf(bootMethods.filter(({ beside }) => beside === undefined).toReversed()),
+  ...bootMethods
     .filter(({ id }) => id === 'ovmf-pxe')
     .map((way) => ({ id: `${way.id}-stranger`, way, lan: 'silent' as const, isStranger: true })),
-  ...runsOf(ways.filter(({ beside }) => beside !== undefined)),
+  ...runsOf(bootMethods.filter(({ beside }) => beside !== undefined)),
 ];

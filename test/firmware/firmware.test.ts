@@ -10,12 +10,12 @@ import { millis, minutes } from '../../core/values/millis.ts';
 import { openUki } from '../../pxe/assets/read-uki.ts';
 import { findLoaders } from '../../pxe/ipxe/find-loaders.ts';
 import { maintenanceConfig, type Run, runs } from './firmware-runs.ts';
-import { diskWords, makeBiosDisk, makeEfiDisk } from './make-disk.ts';
+import { diskBootMessage, makeBiosDisk, makeEfiDisk } from './make-disk.ts';
 import { makeUki } from './make-uki.ts';
 import { lans, machineAddress, ownAddress } from './provisioning-network.ts';
 import { renderCapture } from './render-capture.ts';
 import { readVersions, renderFirmwarePage } from './render-firmware-page.ts';
-import { type RunResult, runFirmware, type Site } from './run-firmware.ts';
+import { type FirmwareAssets, type RunResult, runFirmware } from './run-firmware.ts';
 import { signUki } from './sign-uki.ts';
 
 /** Without no_timer_check, Linux fails its timer check and panics when QEMU is starved of CPU. */
@@ -24,10 +24,10 @@ const commandLines = {
   amd64: `${ofX64} rackwright.proof=embedded-in-the-uki`,
   arm64: 'console=ttyAMA0 panic=1 rackwright.proof=embedded-in-the-uki',
 };
-const diskCommandLine = `${ofX64} ${diskWords.replaceAll(' ', '-')}`;
+const diskCommandLine = `${ofX64} ${diskBootMessage.replaceAll(' ', '-')}`;
 const root = join(import.meta.dirname, '..', '..');
 
-let site: Site;
+let site: FirmwareAssets;
 const results = new Map(runs.map((run) => [run.id, Promise.withResolvers<RunResult>()]));
 
 beforeAll(async () => {
@@ -74,7 +74,7 @@ const resultOf = async ({ id }: Run): Promise<RunResult> => {
 const fails = ({ way, lan }: Run) => way.fails?.[lan] !== undefined;
 const goesToDisk = ({ way }: Run) => way.intent?.kind === 'local-disk';
 const boots = (run: Run) => !run.isStranger && !fails(run) && !goesToDisk(run);
-const isAstray = (run: Run) => fails(run) && run.lan !== 'silent';
+const isMisdirected = (run: Run) => fails(run) && run.lan !== 'silent';
 const servedIn = (lines: RunResult['lines']) => lines.filter((line) => line['type'] === 'file.served');
 
 /** The timeline that `rackwright boot trace` reports ten minutes after the last event. */
@@ -147,7 +147,7 @@ describe('an installed machine', () => {
 });
 
 describe('firmware misdirected by another DHCP server', () => {
-  it.each(named(isAstray))(
+  it.each(named(isMisdirected))(
     '%s',
     async (_, run) => {
       const { outcome, lines } = await resultOf(run);

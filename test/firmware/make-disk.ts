@@ -2,7 +2,7 @@ import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** What a BIOS machine prints when it boots from its disk. */
-export const diskWords = 'started from the local disk';
+export const diskBootMessage = 'started from the local disk';
 
 /** QEMU arguments that attach a disk as the second boot option, after the network. */
 const attach = (drive: string) => [
@@ -23,7 +23,7 @@ export async function makeBiosDisk(directory: string): Promise<readonly string[]
     0xf5, 0xf4, 0xeb, 0xfd,
   ];
   const disk = new Uint8Array(1024 * 1024);
-  disk.set([...code, ...new TextEncoder().encode(`\r\n${diskWords}\r\n`)]);
+  disk.set([...code, ...new TextEncoder().encode(`\r\n${diskBootMessage}\r\n`)]);
   disk.set([0x55, 0xaa], 510);
   const path = join(directory, 'bios-disk.raw');
   await writeFile(path, disk);

@@ -1,4 +1,4 @@
-import { usualLans, ways } from './firmware-runs.ts';
+import { bootMethods, usualLans } from './firmware-runs.ts';
 import { type Lan, lans } from './provisioning-network.ts';
 import { runCommand } from './run-command.ts';
 import type { RunResult } from './run-firmware.ts';
@@ -29,7 +29,7 @@ export async function readVersions(): Promise<Versions> {
 /** Renders docs/firmware.md from the results of the runs. */
 export function renderFirmwarePage(results: readonly RunResult[], versions: Versions): string {
   const allLans: readonly Lan[] = usualLans;
-  const everywhere = ways.filter(({ beside }) => beside === undefined);
+  const everywhere = bootMethods.filter(({ beside }) => beside === undefined);
   const once = results.filter(({ run }) => run.way.beside !== undefined && !run.isStranger);
   const resultOf = (way: string, lan: Lan) =>
     results.find(({ run }) => run.way.id === way && run.lan === lan && !run.isStranger);
@@ -59,7 +59,7 @@ A machine that is not in the rack file (OVMF, PXE) sends three requests and ${st
 
 | Boot method | Client class | Boot decision | Files fetched |
 |---|---|---|---|
-${ways.map((way) => `| ${way.name} | ${talkOf(resultOf(way.id, way.beside?.[0] ?? 'silent')).join(' | ')} |`).join('\n')}
+${bootMethods.map((way) => `| ${way.name} | ${exchangeOf(resultOf(way.id, way.beside?.[0] ?? 'silent')).join(' | ')} |`).join('\n')}
 
 Packet captures: \`pxe/testdata/captures\`.
 
@@ -97,7 +97,7 @@ function outcomeOf(result: RunResult | undefined): string {
 }
 
 /** The client classes that the firmware sent, the boot decisions, and the files that it fetched. */
-function talkOf(result: RunResult | undefined): string[] {
+function exchangeOf(result: RunResult | undefined): string[] {
   const texts = (type: string, of: string) => [
     ...new Set(result?.lines.filter((line) => line['type'] === type).map((line) => `\`${String(line[of])}\``)),
   ];

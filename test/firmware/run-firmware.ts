@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { BootServerConfig } from './boot-server.ts';
-import type { Run, Way } from './firmware-runs.ts';
-import { diskWords } from './make-disk.ts';
+import type { BootMethod, Run } from './firmware-runs.ts';
+import { diskBootMessage } from './make-disk.ts';
 import { prompt } from './make-uki.ts';
 import { powerOn } from './power-on.ts';
 import { type Lan, ProvisioningNetwork, serverAddress } from './provisioning-network.ts';
@@ -27,7 +27,7 @@ export interface RunResult {
   readonly lines: readonly Readonly<Record<string, unknown>>[];
 }
 
-export interface Site {
+export interface FirmwareAssets {
   readonly directory: string;
   readonly ukis: BootServerConfig['ukis'];
   /** The signed amd64 UKI. */
@@ -38,7 +38,7 @@ export interface Site {
 }
 
 /** Boots one machine in an isolated network and returns the outcome. */
-export async function runFirmware(run: Run, index: number, site: Site): Promise<RunResult> {
+export async function runFirmware(run: Run, index: number, site: FirmwareAssets): Promise<RunResult> {
   const number = (index + 1).toString(16).padStart(2, '0');
   const { way, lan, isStranger } = run;
   const machine = {
@@ -68,7 +68,7 @@ export async function runFirmware(run: Run, index: number, site: Site): Promise<
     await server.until('the boot server listens', 30_000, (printed) => printed.includes('boot.listening') || undefined);
     const disk = intent.kind === 'local-disk' ? disks[firmware === 'seabios' ? 'bios' : 'efi'] : [];
     const console = await powerOn(network, directory, { ...machine, firmware, disk });
-    const outcome = isStranger ? await ignored(server) : await ended(console, way, lan);
+    const outcome = isStranger ? await ignored(server) : await waitForOutcome(console, way, lan);
     return { run, ...machine, outcome, console: console.printed, lines: linesOf(server) };
   } finally {
     await network.close();
@@ -76,13 +76,17 @@ export async function runFirmware(run: Run, index: number, site: Site): Promise<
 }
 
 /** Generous, for a slow shared host. A failure that the firmware prints ends the wait early. */
-const patienceMillis = 480_000;
+const timeoutMillis = 480_000;
 
-async function ended(console: RunningProgram, { fails, failureWords }: Way, lan: Lan): Promise<Outcome> {
+async function waitForOutcome(
+  console: RunningProgram,
+  { fails, failureWords }: BootMethod,
+  lan: Lan,
+): Promise<Outcome> {
   const failure = fails?.[lan];
-  const end = await console.until('a Linux prompt', patienceMillis, (printed) => {
+  const end = await console.until('a Linux prompt', timeoutMillis, (printed) => {
     if (printed.includes(prompt)) return 'prompt';
-    if (printed.includes(diskWords)) return 'disk';
+    if (printed.includes(diskBootMessage)) return 'disk';
     return failure === undefined ? undefined : failure.exec(printed)?.[0];
   });
   if (end === 'disk') return { kind: 'disk' };
@@ -90,12 +94,14 @@ async function ended(console: RunningProgram, { fails, failureWords }: Way, lan:
   console.type('echo answer-$((6*7))\n');
   await console.until('the answer', 30_000, (printed) => printed.includes('answer-42') || undefined);
   const commandLine = /COMMAND-LINE=(.*)=\r?\n/.exec(console.printed)?.[1] ?? '';
-  return commandLine.includes(diskWords.replaceAll(' ', '-')) ? { kind: 'disk' } : { kind: 'booted', commandLine };
+  return commandLine.includes(diskBootMessage.replaceAll(' ', '-'))
+    ? { kind: 'disk' }
+    : { kind: 'booted', commandLine };
 }
 
 async function ignored(server: RunningProgram): Promise<Outcome> {
   const questions = () => linesOf(server).filter((line) => line['kind'] === 'boot').length;
-  await server.until('the firmware asks for the third time', patienceMillis, () => questions() >= 3 || undefined);
+  await server.until('the firmware asks for the third time', timeoutMillis, () => questions() >= 3 || undefined);
   return { kind: 'ignored' };
 }
 

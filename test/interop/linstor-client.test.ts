@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type LinstorOrder, linstorOrders } from '../../cluster/index.ts';
+import { type LinstorRequest, linstorRequests } from '../../cluster/index.ts';
 import { StorageRack } from '../fakes/storage-rack.ts';
 import { pythonWith } from '../peers/python-with.ts';
 
@@ -45,31 +45,31 @@ const essence = (order: object) =>
 
 // The tests share one controller and depend on their order.
 describe('python-linstor and the simulated controller', () => {
-  it.each<[string, LinstorOrder]>([
+  it.each<[string, LinstorRequest]>([
     [
       "physical_storage_create_device_pool('n1', 'LVM_THIN', ['/dev/a1'], 'data', storage_pool_name='data')",
-      linstorOrders.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/a1']),
+      linstorRequests.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/a1']),
     ],
     [
       "physical_storage_create_device_pool('n2', linstor.StoragePoolDriver.ZFS, ['/dev/b1'], 'linstor_bulk', storage_pool_name='bulk')",
-      linstorOrders.makePool('n2', { name: 'bulk', kind: 'zfs' }, ['/dev/b1']),
+      linstorRequests.makePool('n2', { name: 'bulk', kind: 'zfs' }, ['/dev/b1']),
     ],
-    ["storage_pool_create('n3', 'data', 'LVM_THIN', 'linstor_data/data')", linstorOrders.adoptThinPool('n3', 'data')],
-    ["storage_pool_delete('n2', 'bulk')", linstorOrders.forgetPool('n2', 'bulk')],
+    ["storage_pool_create('n3', 'data', 'LVM_THIN', 'linstor_data/data')", linstorRequests.adoptThinPool('n3', 'data')],
+    ["storage_pool_delete('n2', 'bulk')", linstorRequests.deletePool('n2', 'bulk')],
     [
       "resource_create([linstor.ResourceData('n3', 'vol1', storage_pool='data')])",
-      linstorOrders.addCopy('vol1', 'n3', 'data'),
+      linstorRequests.addCopy('vol1', 'n3', 'data'),
     ],
-    ["resource_toggle_disk('n2', 'vol1', diskless=True)", linstorOrders.dropCopy('vol1', 'n2')],
-    ["resource_toggle_disk('n3', 'vol1', 'data')", linstorOrders.fillPart('vol1', 'n3', 'data')],
+    ["resource_toggle_disk('n2', 'vol1', diskless=True)", linstorRequests.makeDiskless('vol1', 'n2')],
+    ["resource_toggle_disk('n3', 'vol1', 'data')", linstorRequests.fillPart('vol1', 'n3', 'data')],
     [
       "resource_modify('n3', 'vol1', {}, ['DrbdOptions/' + linstor.sharedconsts.KEY_DRBD_SKIP_DISK])",
-      linstorOrders.attachCopy('vol1', 'n3'),
+      linstorRequests.reattachReplica('vol1', 'n3'),
     ],
-    ["netinterface_create('n1', 'replication', '10.40.0.11')", linstorOrders.addAddress('n1', '10.40.0.11')],
+    ["netinterface_create('n1', 'replication', '10.40.0.11')", linstorRequests.addAddress('n1', '10.40.0.11')],
     [
       "node_conn_modify('n1', 'n2', {'Paths/replication/' + n: 'replication' for n in ['n1', 'n2']}, [])",
-      linstorOrders.setPath('n1', 'n2'),
+      linstorRequests.setPath('n1', 'n2'),
     ],
   ])('sends the same request as Rackwright for %s, and succeeds', async (call, ours) => {
     expect(await ask(`list({one.is_success() for one in c.${call}})`)).toEqual([true]);

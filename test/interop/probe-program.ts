@@ -12,8 +12,8 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { findAddressHolder } from '../../installer/checks/probes/find-address-holder.ts';
 import { probeDns } from '../../installer/checks/probes/probe-dns.ts';
-import { probeOwnClock } from '../../installer/checks/probes/probe-own-clock.ts';
-import { probePackets } from '../../installer/checks/probes/probe-packets.ts';
+import { probeLocalClock } from '../../installer/checks/probes/probe-own-clock.ts';
+import { probeMtu } from '../../installer/checks/probes/probe-packets.ts';
 
 const [kind = '', first = '', second = '', ...more] = process.argv.slice(2);
 const ports = { network: nodeNetwork, files: nodeFiles, clock: nodeClock, random: nodeRandom };
@@ -26,12 +26,12 @@ const probes: Readonly<Record<string, () => Promise<unknown>>> = {
   dns: () => probeDns(first, second, ports, signal),
   packets: () => {
     const link = nodeNetwork.interfaces().find(({ name }) => name === first);
-    return probePackets(second, { wantedBytes: Number(more[0]), knockUdp, link }, signal);
+    return probeMtu(second, { wantedBytes: Number(more[0]), knockUdp, link }, signal);
   },
   time: () => {
     const host = { isClockSynchronized: async () => undefined };
     const network = { timeServers: [first], nameservers: [second] };
-    return probeOwnClock({ network } as unknown as Pick<RackSpec, 'network'>, { ...ports, host }, signal);
+    return probeLocalClock({ network } as unknown as Pick<RackSpec, 'network'>, { ...ports, host }, signal);
   },
 };
 process.stdout.write(JSON.stringify(await probes[kind]?.()));

@@ -4,11 +4,11 @@ import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
 import { EventSchema } from '../../talos/gen/machine/event_pb.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
-import { createAuthority } from '../../talos/keys/certificates/certificate.ts';
+import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 
 const [address = ''] = process.argv.slice(2);
-const authority = await createAuthority({ kind: 'ed25519' }, { clock: nodeClock, random: nodeRandom });
+const authority = await createCa({ kind: 'ed25519' }, { clock: nodeClock, random: nodeRandom });
 await serveTalos({
   authority,
   demandsClientCertificate: false,

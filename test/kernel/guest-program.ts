@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import { thisNode } from '../../bin/adapters/node/node-world.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { carryOut } from '../../node-agent/carry-out.ts';
+import { runNodeCommand } from '../../node-agent/carry-out.ts';
 
 /** A request to the guest: a shell command or a node agent command. */
 export type GuestRequest = { readonly shell: string } | { readonly order: object };
@@ -9,13 +9,13 @@ export type GuestRequest = { readonly shell: string } | { readonly order: object
 /** With -x, stderr names the command that failed. */
 const runShell = (words: string) => thisNode.run('sh', ['-xc', words], minutes(2));
 
-const obey = (order: object) =>
-  carryOut(thisNode, JSON.stringify(order)).catch((thrown: unknown) => ({ failed: String(thrown) }));
+const runAgentCommand = (order: object) =>
+  runNodeCommand(thisNode, JSON.stringify(order)).catch((thrown: unknown) => ({ failed: String(thrown) }));
 
 /** One process serves all requests, because Node takes seconds to start in the guest. */
 console.log('ready');
 for await (const line of createInterface({ input: process.stdin })) {
   const request = JSON.parse(line) as GuestRequest;
-  const answer = 'shell' in request ? await runShell(request.shell) : await obey(request.order);
+  const answer = 'shell' in request ? await runShell(request.shell) : await runAgentCommand(request.order);
   console.log(`answer ${JSON.stringify(answer)}`);
 }

@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { ProgramResult } from '../../node-agent/node-world.ts';
 import { bundleProgram } from '../../packaging/node-image/bundle-program.ts';
-import { makeRoot } from '../../packaging/node-image/make-root.ts';
+import { buildRootfs } from '../../packaging/node-image/make-root.ts';
 import { linuxKernel, linuxModules } from '../firmware/debian-package.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
 import type { GuestRequest } from './guest-program.ts';
@@ -114,7 +114,7 @@ export class KernelGuest {
 async function makeInitrd(folder: string): Promise<string> {
   const [root, guest] = [join(folder, 'root'), join(folder, 'guest')];
   await mkdir(root);
-  await makeRoot(root, ['kmod', 'cryptsetup-bin', 'fdisk', 'zfs-fuse']);
+  await buildRootfs(root, ['kmod', 'cryptsetup-bin', 'fdisk', 'zfs-fuse']);
   const own = join(guest, 'usr', 'lib', 'guest');
   await mkdir(own, { recursive: true });
   await copyFile('/bin/busybox', join(own, 'busybox'));

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { EndsAnswer } from '../../core/node-agent/drbd-ends.ts';
-import type { DisksAnswer } from '../../core/node-agent/protocol.ts';
+import type { DrbdResponse } from '../../core/node-agent/drbd-ends.ts';
+import type { DisksResponse } from '../../core/node-agent/protocol.ts';
 import type { NodeHealth } from '../../node-agent/health/examine-node.ts';
 import { KernelGuest } from './kernel-guest.ts';
 
@@ -40,10 +40,10 @@ afterAll(() => guest.stop());
 
 const arranged = { taken: [], given: [], obstacles: [] };
 
-const ask = async (order: object) => (await guest.order(order)) as DisksAnswer;
+const ask = async (order: object) => (await guest.order(order)) as DisksResponse;
 
 /** Inspects the disks and approves exactly what was found, as an operator would. */
-async function empty(...all: string[]): Promise<DisksAnswer> {
+async function empty(...all: string[]): Promise<DisksResponse> {
   const { disks } = await ask({ do: 'look', disks: wanted(...all) });
   return ask({ do: 'empty', disks: wanted(...all), approved: disks.flatMap(({ marks }) => marks) });
 }
@@ -123,8 +123,9 @@ describe('the node agent on a real kernel', () => {
       await guest.shell(
         `hostname guest; echo 'global { usage-count no; } resource h${minor} { protocol C; ${host('guest', minor)} ${host('peer', 3 - minor)} }' > /etc/drbd.conf`,
       );
-      return ((await guest.order({ do: 'link', link: { resource: `h${minor}`, peers: ['peer'], how } })) as EndsAnswer)
-        .obstacles;
+      return (
+        (await guest.order({ do: 'link', link: { resource: `h${minor}`, peers: ['peer'], how } })) as DrbdResponse
+      ).obstacles;
     };
     const until = (words: string) => `until grep -q '${words}' /proc/drbd; do sleep 0.2; done`;
     const whole = until('2: cs:Connected.*UpToDate/UpToDate');

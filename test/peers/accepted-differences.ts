@@ -1,5 +1,5 @@
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { hasSince, type TalosContract } from '../../talos/document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../talos/document/talos-contract.ts';
 
 interface Accepted {
   /** The difference is at or below one of these paths. */
@@ -101,6 +101,6 @@ export const acceptedDifferences = (contract: TalosContract, role: MachineSpec['
   accepted
     .filter(
       ({ since = 'v1.11', until = 'v1.14', only = role }) =>
-        hasSince(contract, since) && hasSince(until, contract) && only === role,
+        isContractAtLeast(contract, since) && isContractAtLeast(until, contract) && only === role,
     )
     .flatMap(({ paths }) => paths);

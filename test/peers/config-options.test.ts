@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { hasSince, type TalosContract } from '../../talos/document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../talos/document/talos-contract.ts';
 import { createSecrets, renderMachineConfig, type TalosSecrets } from '../../talos/index.ts';
 import { exampleDisk, exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
 import { parseConfigText } from '../../talos/testing/parse-config-text.ts';
@@ -48,7 +48,7 @@ const patchesFor = (contract: TalosContract) => ({
   ...patches,
   controlplane: [
     {
-      inline: hasSince(contract, 'v1.14')
+      inline: isContractAtLeast(contract, 'v1.14')
         ? `apiVersion: v1alpha1\nkind: KubeAPIServerConfig\n${argument}\n`
         : `cluster: {apiServer: {${argument}}}`,
     },
@@ -90,7 +90,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
           nodeLabels: { 'topology.kubernetes.io/zone': 'a1', 'rackwright.dev/pdu': 'p1' },
         });
         const own = { addresses: [role === 'controlplane' ? '10.0.0.11/24' : '10.0.0.12/24'], gateways: ['10.0.0.1'] };
-        if (hasSince(contract, 'v1.12')) {
+        if (isContractAtLeast(contract, 'v1.12')) {
           expect(verdict.understood).toMatchObject({
             links: {
               bond0: { addresses: [] },
@@ -116,7 +116,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     const variation = { cluster, machine: { network: { dhcp: true } }, rack: { talos } };
     const verdict = await judge(configOf('controlplane', variation, older));
     expect(verdict).toMatchObject({ error: '', warnings: [] });
-    expect(verdict.encoded).toContain(hasSince(contract, 'v1.14') ? 'aescbc:' : 'aescbcEncryptionSecret:');
+    expect(verdict.encoded).toContain(isContractAtLeast(contract, 'v1.14') ? 'aescbc:' : 'aescbcEncryptionSecret:');
     expect(verdict.understood).toMatchObject({
       kubeletSubnets: ['10.0.0.0/25', '!10.0.0.10/32'],
       controlPlane: { etcdSubnets: ['10.0.0.0/26'], etcdListens: null },

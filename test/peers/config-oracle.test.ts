@@ -4,21 +4,21 @@ import { rotationPhases } from '../../agent/rotate/rotation-phases.ts';
 import type { Disk } from '../../core/machines/machine.ts';
 import { renderConfigText } from '../../talos/config/render-config-text.ts';
 import { installDiskExpression, installDiskSelector } from '../../talos/document/install-disk-selector.ts';
-import { hasSince, talosContracts } from '../../talos/document/talos-contract.ts';
+import { isContractAtLeast, talosContracts } from '../../talos/document/talos-contract.ts';
 import type { PlainDocument } from '../../talos/document-builder/config-document.ts';
 import {
   createAdminKeys,
-  createAuthorityOf,
+  createClusterCa,
   createSecrets,
   installerImage,
   parseSecretsFile,
+  readCaTrust,
   renderMachineConfig,
   renderSecretsFile,
   renderTalosconfig,
   type TalosSecrets,
-  trustIn,
+  withCaTrust,
   withTimeServers,
-  withTrust,
 } from '../../talos/index.ts';
 import { exampleDisk, exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
 import { parseConfigText } from '../../talos/testing/parse-config-text.ts';
@@ -70,10 +70,10 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     'accepts a %s config in each rotation phase, and the last one equals that of the new secrets',
     async (role) => {
       for (const authority of ['osCa', 'kubernetesCa'] as const) {
-        const rotation = { authority, from: secrets[authority], to: await createAuthorityOf(authority, ports) };
+        const rotation = { authority, from: secrets[authority], to: await createClusterCa(authority, ports) };
         let config = renderMachineConfig(request(role));
         for (const { change } of Object.values(rotationPhases)) {
-          config = withTrust(config, authority, change(trustIn(config, authority), rotation)!);
+          config = withCaTrust(config, authority, change(readCaTrust(config, authority), rotation)!);
           expect(await judge(config)).toMatchObject({ error: '', warnings: [] });
         }
         const anew = renderMachineConfig({ ...request(role), secrets: { ...secrets, [authority]: rotation.to } });
@@ -100,7 +100,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     expect(verdict.understood).toMatchObject({
       type: role,
       hostname: machine.name,
-      autoHostname: hasSince(contract, 'v1.12') ? 'off' : '',
+      autoHostname: isContractAtLeast(contract, 'v1.12') ? 'off' : '',
       endpoint: 'https://10.0.0.10:6443',
       clusterName: 'rack-1',
       installImage: installerImage({ talos: { version: release } }),
@@ -110,7 +110,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       kubeletSubnets: subnets,
       machineSANs: [machine.address],
       // Since 1.14, worker configs omit this.
-      cni: role === 'worker' && hasSince(contract, 'v1.14') ? '' : cni,
+      cni: role === 'worker' && isContractAtLeast(contract, 'v1.14') ? '' : cni,
       podSubnets: ['10.244.0.0/16'],
       serviceSubnets: ['10.96.0.0/16'],
       dnsDomain: 'cluster.local',
@@ -188,7 +188,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       for (const role of roles) {
         const yaml = renderMachineConfig(request(role, { talos: `${other}.0` }));
         const { error } = await judge(yaml);
-        if (hasSince(contract, other)) expect(error, other).toBe('');
+        if (isContractAtLeast(contract, other)) expect(error, other).toBe('');
         else expect(error, other).toMatch(/not registered|unknown keys/);
       }
     }
@@ -259,7 +259,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       ['a duplicate document', `${good}---\n${anyDocument}---\n${anyDocument}`, /duplicate/],
       ['a CA key on a worker', good.replace(/key: ""/, 'key: LS0tLS1CRUdJTg=='), /non-controlplane/],
     ];
-    if (hasSince(contract, 'v1.12')) {
+    if (isContractAtLeast(contract, 'v1.12')) {
       broken.push(['a static and an automatic hostname', good.replace('auto: "off"', 'auto: stable'), /hostname/i]);
     }
     for (const [change, yaml, error] of broken) {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { renderConfigText } from '../../talos/config/render-config-text.ts';
-import { hasSince, type TalosContract } from '../../talos/document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../talos/document/talos-contract.ts';
 import {
   configDocument,
   type DocumentFields,
@@ -11,7 +11,7 @@ import {
   type PlainDocument,
 } from '../../talos/document-builder/config-document.ts';
 import type { DocumentKind } from '../../talos/document-builder/document-kind.ts';
-import { type CertificateAndKey, createAuthority } from '../../talos/index.ts';
+import { type CertificateAndKey, createCa } from '../../talos/index.ts';
 import { parseConfigText } from '../../talos/testing/parse-config-text.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
 import { VirtualClock } from '../fakes/virtual-clock.ts';
@@ -31,7 +31,7 @@ const unknownTo = /not registered|unknown keys|does not belong to/;
 
 let pair: CertificateAndKey;
 beforeAll(async () => {
-  pair = await createAuthority({ kind: 'ecdsa-p256', organization: 'test' }, ports);
+  pair = await createCa({ kind: 'ecdsa-p256', organization: 'test' }, ports);
 });
 
 interface Row {
@@ -56,7 +56,7 @@ function rowsFor(names: readonly DocumentKindName[], missing: (name: DocumentKin
 
 const newerFields = (name: DocumentKindName, contract: TalosContract) =>
   Object.entries(kindOf(name).fieldsSince)
-    .filter(([, since]) => !hasSince(contract, since))
+    .filter(([, since]) => !isContractAtLeast(contract, since))
     .map(([path]) => path);
 
 describe.each(oracleVersions)('documents of Talos $talos', (version) => {
@@ -69,7 +69,7 @@ describe.each(oracleVersions)('documents of Talos $talos', (version) => {
 
   const judge = async (documents: readonly PlainDocument[]): Promise<readonly ConfigVerdict[]> =>
     (await ask({ configs: documents.map((document) => ({ yaml: renderConfigText([document]), disks: [] })) })).configs;
-  const has = (name: DocumentKindName) => hasSince(contract, kindOf(name).since);
+  const has = (name: DocumentKindName) => isContractAtLeast(contract, kindOf(name).since);
   const missing = (name: DocumentKindName) => newerFields(name, contract);
 
   it('accepts every kind that it supports, and parses it as written', async () => {

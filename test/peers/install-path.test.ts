@@ -9,9 +9,9 @@ import type { StampedEvent } from '../../core/event.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { parseOverride } from '../../installer/checks/override.ts';
-import type { InstallSite } from '../../installer/plan/install-plan.ts';
+import type { InstallDeps } from '../../installer/plan/install-plan.ts';
 import { proposeInstall } from '../../installer/plan/propose-install.ts';
-import { unpreparedPlan, wholeInstall } from '../../installer/plan/whole-install.ts';
+import { fullInstall, unpreparedPlan } from '../../installer/plan/whole-install.ts';
 import { loadRackFile } from '../../rack/index.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import type { RackOptions } from '../../rack/run/open-rack.ts';
@@ -92,8 +92,8 @@ describe("an install on a node built from Go's TLS and gRPC and Talos' machinery
       operate({
         steps: async (open) => untilKubeconfig(await unpreparedPlan(open)),
         async propose(open) {
-          const stepsOf = await wholeInstall(open);
-          const planOf = (site: InstallSite) => untilKubeconfig(stepsOf(site));
+          const stepsOf = await fullInstall(open);
+          const planOf = (site: InstallDeps) => untilKubeconfig(stepsOf(site));
           return proposeInstall(open, {
             overrides,
             discoveryTimeout: minutes(2),

@@ -3,7 +3,7 @@ import { KubeConfig, KubernetesObjectApi, PatchStrategy } from '@kubernetes/clie
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import {
-  arrangeFlux,
+  adaptFluxManifest,
   connectKube,
   fluxObjects,
   isOutOfService,
@@ -324,7 +324,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
 
   it.each(['flannel', 'none'] as const)('accepts the Flux manifest for a cluster with cni %s', async (cni) => {
     const release = parseManifests(manifest, 'flux-install.yaml');
-    const { first, rest } = orderForApply(arrangeFlux(release, { cni, dnsDomain: 'rack.local' }));
+    const { first, rest } = orderForApply(adaptFluxManifest(release, { cni, dnsDomain: 'rack.local' }));
     for (const object of first) await client.apply(object);
     for (const { apiVersion, kind, metadata } of first.filter((object) => object.kind === 'CustomResourceDefinition')) {
       const isThere = async () => {

@@ -1,15 +1,15 @@
-import { defaultInstaller, digested } from '../../simulator/api/image-store.ts';
+import { defaultInstaller, withDigest } from '../../simulator/api/image-store.ts';
 import { SimDisk } from '../../simulator/disk/sim-disk.ts';
 import { startLoneNode } from '../../simulator/lone-node.fixture.ts';
 import { createAdminKeys } from '../../talos/index.ts';
-import { createAuthority } from '../../talos/keys/certificates/certificate.ts';
+import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { describeNode } from './node-behaviours.ts';
 import { address, ports, startTalosNode } from './start-talos-node.ts';
 
 const [apidBytes, oldBytes] = [32 * 2 ** 20, 4 * 2 ** 20];
 
 const strangers = async () =>
-  createAdminKeys({ osCa: await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports) }, ports);
+  createAdminKeys({ osCa: await createCa({ kind: 'ed25519', organization: 'talos' }, ports) }, ports);
 
 for (const { name, isConfigured, isOld } of [
   { name: 'in maintenance mode before 1.13', isConfigured: false, isOld: true },
@@ -22,7 +22,7 @@ for (const { name, isConfigured, isOld } of [
   // not tested.
   if (!isOld) {
     describeNode(`Go with the Talos stubs and the COSI server, ${name}`, async () => {
-      const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+      const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
       const node = await startTalosNode(authority, isConfigured, ports, { isOld });
       let isThere = false;
       return {
@@ -47,7 +47,7 @@ for (const { name, isConfigured, isOld } of [
     describeNode(`simulated Talos ${talosVersion}, ${name}`, async () => {
       const lone = await startLoneNode({ net: 104, talosVersion, isInstalled: isConfigured });
       const image = defaultInstaller(talosVersion);
-      lone.node.images.set(`cri/1 ${image}`, digested(image));
+      lone.node.images.set(`cri/1 ${image}`, withDigest(image));
       lone.inflict('upgrade-fails', 1);
       return {
         ...{ address: lone.address, port: 50_000, largestRequestBytes },

@@ -23,7 +23,7 @@ import { opensslPem } from '../../talos/keys/certificates/private-key.ts';
 import { grpcMethod } from '../../talos/wire/grpc-service.ts';
 
 /** A node under test, which can add or remove a disk on request. */
-export interface BehavingNode {
+export interface NodeUnderTest {
   readonly address: string;
   readonly port: number;
   /** The client credentials that it accepts, or `undefined` in maintenance mode. */
@@ -42,9 +42,9 @@ export interface BehavingNode {
 const metadataOf = { namespace: 'runtime', type: 'Disks.block.talos.dev' };
 
 /** Defines the wire-level contract tests that both a real and a simulated node must pass. */
-export function describeNode(name: string, start: () => Promise<BehavingNode>): void {
+export function describeNode(name: string, start: () => Promise<NodeUnderTest>): void {
   describe(`a node: ${name}`, () => {
-    let node: BehavingNode;
+    let node: NodeUnderTest;
     let client: Client;
     beforeAll(async () => {
       node = await start();
@@ -266,7 +266,7 @@ const nameOf = (type: EventType) => Object.entries(EventType).find(([, number]) 
 
 const secure = ({ cert, key }: TalosKeys) => ({ cert, key: opensslPem(key) });
 
-function bare({ address, port }: BehavingNode, keys: TalosKeys | undefined): Client {
+function bare({ address, port }: NodeUnderTest, keys: TalosKeys | undefined): Client {
   const context = createSecureContext(keys === undefined ? {} : { ...secure(keys), ca: keys.ca });
   const channel =
     keys === undefined
@@ -281,7 +281,7 @@ function bare({ address, port }: BehavingNode, keys: TalosKeys | undefined): Cli
 }
 
 /** Connects and reports whether the node serves the connection and with which protocol, or why it refuses. */
-function firstBytes({ address, port }: BehavingNode, options: object): Promise<string> {
+function firstBytes({ address, port }: NodeUnderTest, options: object): Promise<string> {
   return new Promise((resolve) => {
     const socket = connectTls({ host: address, port, rejectUnauthorized: false, ALPNProtocols: ['h2'], ...options });
     const end = (what: string) => {

@@ -2,13 +2,13 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import {
   createAdminKeys,
-  createSealIdentity,
+  createAgeIdentity,
   createSecrets,
-  openSecrets,
+  decryptSecrets,
+  encryptSecrets,
   parseSecretsFile,
   renderSecretsFile,
   renderTalosconfig,
-  sealSecrets,
   type TalosSecrets,
 } from '../../talos/index.ts';
 import { createClientKeys } from '../../talos/keys/certificates/client-certificate.ts';
@@ -148,12 +148,12 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
 describe('encrypted secrets', () => {
   it('interoperate with age in both directions, using the key file format of SOPS and age-keygen', async () => {
     const ask = await pkiOracle(pkiOracleVersions[2]);
-    const identity = await createSealIdentity();
+    const identity = await createAgeIdentity();
     const text = 'cluster: {}\n# 32 grüße\n'.repeat(5000);
     const identities = `# created: 2026-01-01T00:00:00Z\n# public key: age1…\n${identity}\n`;
-    const { age } = await ask({ age: { identities, sealed: await sealSecrets(text, identity), text } });
+    const { age } = await ask({ age: { identities, sealed: await encryptSecrets(text, identity), text } });
     expect(age?.opened).toBe(text);
     expect(age?.recipient).toMatch(/^age1/);
-    expect(await openSecrets(age!.sealed, identities)).toBe(text);
+    expect(await decryptSecrets(age!.sealed, identities)).toBe(text);
   });
 });

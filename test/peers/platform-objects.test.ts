@@ -7,13 +7,13 @@ import { platformLayers } from '../../cluster/delivery/layers.ts';
 import { connectKube, type KubeClient, type KubeObject } from '../../cluster/index.ts';
 import { isEstablished } from '../../cluster/kube/readiness.ts';
 import { type KubeTransport, openTransport } from '../../cluster/kube/wire/kube-transport.ts';
-import { everyOrder } from '../catalog/every-order.ts';
+import { allServiceObjects } from '../catalog/every-order.ts';
 import { rackWith } from '../catalog/rack-with.ts';
 import { createKubeCredentials } from '../fakes/kube-credentials.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
 import { type ControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
 import { buildHelm } from './services/build-helm.ts';
-import { renderEveryOrder } from './services/render-releases.ts';
+import { renderAllServices } from './services/render-releases.ts';
 
 const definitions = new URL('../catalog/definitions/', import.meta.url);
 const everything = { with: catalog.map(({ id }) => id), serviceAddresses: ['10.0.0.200-10.0.0.220'] };
@@ -97,8 +97,8 @@ describe('the real kube-apiserver', { timeout: 300_000 }, () => {
       const objects = [
         ...layers.flatMap((layer) => layer.objects),
         ...kustomizations,
-        ...everyOrder(rack),
-        ...(await renderEveryOrder(rack)),
+        ...allServiceObjects(rack),
+        ...(await renderAllServices(rack)),
       ];
       // A dry run does not create the namespaces that other objects need.
       for (const one of objects.filter(({ kind }) => kind === 'Namespace')) await client.apply(one);

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { buildGo } from './build-go.ts';
-import type { Heard } from './start-talos-node.ts';
+import type { ReceivedRequest } from './start-talos-node.ts';
 
 export interface InstallingNode {
   /** Stops the node, and returns every request that it received, in order. */
-  stop(): Promise<readonly Heard[]>;
+  stop(): Promise<readonly ReceivedRequest[]>;
 }
 
 /**
@@ -18,20 +18,20 @@ export async function startInstallingNode(address: string): Promise<InstallingNo
   const child = spawn(await buildGo('talos-node'), { stdio: ['pipe', 'pipe', 'inherit'] });
   const ended = once(child, 'exit');
   child.stdin.write(`${JSON.stringify({ address })}\n`);
-  const heard: Heard[] = [];
+  const received: ReceivedRequest[] = [];
   const isUp = Promise.withResolvers<undefined>();
   const lines = createInterface(child.stdout);
-  const isTold = once(lines, 'close');
+  const outputClosed = once(lines, 'close');
   lines.on('line', (line) => {
-    if (line.startsWith('{')) heard.push(JSON.parse(line) as Heard);
+    if (line.startsWith('{')) received.push(JSON.parse(line) as ReceivedRequest);
     else isUp.resolve(undefined);
   });
   await Promise.race([isUp.promise, ended.then(() => Promise.reject(new Error(`no node on ${address}`)))]);
   return {
     async stop() {
       child.stdin.end();
-      await Promise.all([ended, isTold]);
-      return heard;
+      await Promise.all([ended, outputClosed]);
+      return received;
     },
   };
 }

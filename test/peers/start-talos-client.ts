@@ -11,7 +11,7 @@ export const talosClientReleases = [
   { release: '1.14.1', modfile: 'go-1.14.mod', tags: '' },
 ] as const;
 
-export interface Question {
+export interface GoCall {
   readonly call: string;
   readonly node?: string;
   readonly nodes?: readonly string[];
@@ -19,7 +19,7 @@ export interface Question {
 }
 
 /** The result of a call in the Go client. `code` is set if the call failed. */
-export interface Seen {
+export interface GoResult {
   readonly saw?: unknown;
   readonly code?: string;
   readonly message?: string;
@@ -27,7 +27,7 @@ export interface Seen {
 
 export interface GoClient {
   /** Calls must not overlap. */
-  ask(call: string, more?: Omit<Question, 'call'>): Promise<Seen>;
+  ask(call: string, more?: Omit<GoCall, 'call'>): Promise<GoResult>;
   close(): Promise<void>;
 }
 
@@ -54,7 +54,7 @@ export async function startTalosClient(
       send({ call, ...more });
       const { value, done } = await lines.next();
       if (done === true) throw new Error(`the client exited during ${call}`);
-      return JSON.parse(value) as Seen;
+      return JSON.parse(value) as GoResult;
     },
     async close() {
       child.stdin.end();

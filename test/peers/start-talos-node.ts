@@ -13,7 +13,7 @@ export const ports = portsAt(() => new Date());
 export const address = '127.0.0.1';
 
 /** A request as the Go node decoded it. */
-export interface Heard {
+export interface ReceivedRequest {
   readonly call: string;
   /** The nodes to which the caller asked to proxy it. */
   readonly node?: readonly string[];
@@ -28,10 +28,10 @@ export interface Node {
   /** The fingerprint of its certificate, as Talos' own code formats it. */
   readonly fingerprint: string;
   /** Resolves with the next request, and waits for one if necessary. */
-  heard(): Promise<Heard>;
+  heard(): Promise<ReceivedRequest>;
   order(order: { create: string } | { destroy: string } | { reboot: true }): void;
   /** Stops the node, and returns the requests that were not read yet. */
-  stop(): Promise<readonly Heard[]>;
+  stop(): Promise<readonly ReceivedRequest[]>;
 }
 
 /**
@@ -64,12 +64,14 @@ export async function startTalosNode(
   return {
     port: Number(port),
     fingerprint,
-    heard: async () => JSON.parse(await next()) as Heard,
+    heard: async () => JSON.parse(await next()) as ReceivedRequest,
     order: send,
     async stop() {
       child.stdin.end();
       await ended;
-      return (await Array.fromAsync({ [Symbol.asyncIterator]: () => lines })).map((line) => JSON.parse(line) as Heard);
+      return (await Array.fromAsync({ [Symbol.asyncIterator]: () => lines })).map(
+        (line) => JSON.parse(line) as ReceivedRequest,
+      );
     },
   };
 }

@@ -3,7 +3,7 @@ import { minutes, seconds } from '../../core/values/millis.ts';
 import type { CosiEvent } from '../../talos/client/resources/cosi-event.ts';
 import type { FollowEvent } from '../../talos/client/resources/follow-resources.ts';
 import { connectTalos, createAdminKeys, type TalosClient, type TalosKeys } from '../../talos/index.ts';
-import { type CertificateAndKey, createAuthority } from '../../talos/keys/certificates/certificate.ts';
+import { type CertificateAndKey, createCa } from '../../talos/keys/certificates/certificate.ts';
 import { pinTalos } from '../../talos/wire/pin-talos.ts';
 import { probeCertificate } from '../../talos/wire/probe-certificate.ts';
 import { address, type Node, ports, portsAt, startTalosNode } from './start-talos-node.ts';
@@ -22,7 +22,7 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
   let client: TalosClient;
 
   beforeAll(async () => {
-    authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, lastYear);
+    authority = await createCa({ kind: 'ed25519', organization: 'talos' }, lastYear);
     keys = await createAdminKeys({ osCa: authority }, ports);
     node = await startTalosNode(authority, true);
     client = connectTalos({ address, port: node.port, keys });
@@ -424,7 +424,7 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
   });
 
   it('a pinned certificate in maintenance mode accepts only that machine', async () => {
-    const stranger = await createAuthority({ kind: 'ed25519' }, ports);
+    const stranger = await createCa({ kind: 'ed25519' }, ports);
     const [right, wrong] = await Promise.all([startTalosNode(authority, false), startTalosNode(stranger, false)]);
     const at = { address, port: right.port };
     const { fingerprint } = await probeCertificate(at);

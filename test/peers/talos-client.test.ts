@@ -5,13 +5,13 @@ import { renderTalosconfig } from '../../talos/index.ts';
 import {
   buildTalosClient,
   type GoClient,
-  type Seen,
+  type GoResult,
   startTalosClient,
   talosClientReleases,
 } from './start-talos-client.ts';
 
 /** The result of a successful call. */
-const saw = ({ saw: value, code, message }: Seen): unknown => {
+const saw = ({ saw: value, code, message }: GoResult): unknown => {
   if (code !== undefined) throw new Error(`${code}: ${message ?? ''}`);
   return value;
 };

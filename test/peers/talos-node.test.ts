@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { connectTalos, createAdminKeys, readVitals, renderMachineConfig, type TalosKeys } from '../../talos/index.ts';
-import { createAuthority } from '../../talos/keys/certificates/certificate.ts';
+import {
+  connectTalos,
+  createAdminKeys,
+  readTalosNodeHealth,
+  renderMachineConfig,
+  type TalosKeys,
+} from '../../talos/index.ts';
+import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { exampleRequest } from '../../talos/testing/example-request.ts';
 import { fakeSecrets } from '../../talos/testing/fake-secrets.ts';
 import { observeTalos } from '../../talos/testing/observe-talos.ts';
@@ -13,8 +19,8 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
   let strangersKeys: TalosKeys;
 
   beforeAll(async () => {
-    const authority = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
-    const other = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+    const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
+    const other = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     keys = await createAdminKeys({ osCa: authority }, ports);
     strangersKeys = await createAdminKeys({ osCa: other }, ports);
     maintenance = await startTalosNode(authority, false);
@@ -139,7 +145,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
 
   it('reads services, static pod statuses and diagnostics', async () => {
     const client = connectTalos({ address, port: configured.port, keys });
-    const { services, staticPods, diagnostics } = await readVitals(client).finally(() => client.close());
+    const { services, staticPods, diagnostics } = await readTalosNodeHealth(client).finally(() => client.close());
     expect(services).toEqual([
       { id: 'etcd', state: 'Preparing', lastMessage: 'Running pre state', messages: ['Running pre state'] },
     ]);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { NodeWorld } from '../../node-agent/node-world.ts';
+import type { NodeHost } from '../../node-agent/node-world.ts';
 
 const answers = new Map(
   readFileSync('test/recorded/node/node-answers.jsonl', 'utf8')
@@ -17,14 +17,14 @@ export function nodeAnswer(of: string): string {
 }
 
 /** A node that replays the recorded output. Commands that would change it have no effect. */
-export class RecordedNode implements NodeWorld {
+export class RecordedNode implements NodeHost {
   /** Devices that are in use. */
   readonly busy = new Set<string>();
   /** The mutating commands that were run. */
   readonly changes: string[] = [];
   files: Readonly<Record<string, string>> = {};
 
-  readonly run: NodeWorld['run'] = async (program, args) => {
+  readonly run: NodeHost['run'] = async (program, args) => {
     const device = args.at(-1) ?? '';
     const output = answers.get(program) ?? answers.get(`${program} ${device}`) ?? '';
     const isChange = program === 'dmsetup' || (program === 'wipefs' && !args.includes('--no-act'));
@@ -32,7 +32,7 @@ export class RecordedNode implements NodeWorld {
     return { exitCode: 0, output: isChange ? '' : output, errors: '' };
   };
 
-  readonly readText: NodeWorld['readText'] = async (path) => this.files[path];
-  readonly findProcess: NodeWorld['findProcess'] = async () => undefined;
-  readonly isInUse: NodeWorld['isInUse'] = async (path) => this.busy.has(path);
+  readonly readText: NodeHost['readText'] = async (path) => this.files[path];
+  readonly findProcess: NodeHost['findProcess'] = async () => undefined;
+  readonly isInUse: NodeHost['isInUse'] = async (path) => this.busy.has(path);
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { nodesAnswer, poolsAnswer, resourcesAnswer } from '../../cluster/linstor/linstor-answers.ts';
+import { nodesResponse, poolsResponse, resourcesResponse } from '../../cluster/linstor/linstor-answers.ts';
 import { type StorageReading, storageReading } from '../../cluster/linstor/storage-reading.ts';
 import type { Replica } from '../../core/storage/replica.ts';
 import { linstorExchange } from '../../simulator/recordings/linstor-exchange.ts';
@@ -16,9 +16,9 @@ export const linstorAnswer = (name: string): unknown => linstorExchange(name).an
 /** The result of parsing two recorded responses. */
 export const linstorReading = (resources: string, nodes = 'nodes-online'): StorageReading =>
   storageReading({
-    nodes: nodesAnswer.parse(linstorAnswer(nodes)),
-    pools: poolsAnswer.parse(linstorAnswer('view-storage-pools')),
-    resources: resourcesAnswer.parse(linstorAnswer(resources)),
+    nodes: nodesResponse.parse(linstorAnswer(nodes)),
+    pools: poolsResponse.parse(linstorAnswer('view-storage-pools')),
+    resources: resourcesResponse.parse(linstorAnswer(resources)),
   });
 
 interface DrbdStatus {

@@ -1,13 +1,13 @@
 import { resolve } from 'node:path';
 import { afterEach, it } from 'vitest';
-import { Site } from './site.ts';
+import { Workstation } from './site.ts';
 
-let site: Site | undefined;
-afterEach(() => site?.close());
+let workstation: Workstation | undefined;
+afterEach(() => workstation?.close());
 
 it('the demo prompts the user, keeps running, and can be explored from a second terminal', async () => {
-  site = await Site.open('demo');
-  const one = await site.terminal('one');
+  workstation = await Workstation.open('demo');
+  const one = await workstation.terminal('one');
   await one.runs(`'${process.execPath}' '${resolve('dist/bin/demo.js')}' --keep`);
   await one.shows(/This destroys data on node-3\. Type its name/);
   await one.types('node-3');
@@ -17,7 +17,7 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   const said = await one.shows(/kubectl get nodes +query the cluster/);
   const enter = /\. \/\S+\/enter/.exec(said)?.[0] ?? '';
 
-  const two = await site.terminal('two');
+  const two = await workstation.terminal('two');
   await two.runs(enter);
   await two.runs('rackwright get machines rack.yaml');
   await two.shows(/cp-1 .*configured[^]*node-3 .*configured/);

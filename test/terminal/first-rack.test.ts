@@ -1,17 +1,17 @@
 import { afterEach, expect, it } from 'vitest';
-import { Site } from './site.ts';
+import { Workstation } from './site.ts';
 
-let site: Site | undefined;
-afterEach(() => site?.close());
+let workstation: Workstation | undefined;
+afterEach(() => workstation?.close());
 
 /** Faster than a real rack, but slow enough to follow on screen. */
 const speed = 4;
 const known = '--vip 127.77.0.10';
 
 it('a user discovers a network, installs the machines without rebooting them, and can correct a mistyped name', async () => {
-  site = await Site.open('first');
-  await site.powerOn(speed);
-  const terminal = await site.terminal('one');
+  workstation = await Workstation.open('first');
+  await workstation.powerOn(speed);
+  const terminal = await workstation.terminal('one');
   await terminal.runs(`rackwright discover --interface lo ${known}`);
   await terminal.shows(/○ 3c:ec:ef:77:01:11 +found\s+127\.77\.1\.11: maint/);
   await terminal.shows(/○ 3c:ec:ef:77:02:23 +found\s+127\.77\.1\.23: maint/);

@@ -1,10 +1,10 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { Site } from './site.ts';
+import { Workstation } from './site.ts';
 
-let site: Site | undefined;
-afterEach(() => site?.close());
+let workstation: Workstation | undefined;
+afterEach(() => workstation?.close());
 
 const nobody = 65_534;
 /** An unprivileged user who can read this checkout wherever it is. */
@@ -16,9 +16,9 @@ const asNobody = [
 const withSockets = 'systemd-socket-activate -d -l 0.0.0.0:67 -l 0.0.0.0:4011 -l 0.0.0.0:69 --fdname=lo:lo:lo';
 
 it('an unprivileged user is told which permission is missing, and can discover with systemd socket activation', async () => {
-  site = await Site.open('user', nobody);
-  await site.powerOn(4);
-  const terminal = await site.terminal('one');
+  workstation = await Workstation.open('user', nobody);
+  await workstation.powerOn(4);
+  const terminal = await workstation.terminal('one');
   const discover = `${asNobody} rackwright discover --interface lo`;
   await terminal.runs(discover);
   await terminal.shows(/Permission denied opening UDP port \d+[^]*next [^]*sudo/);
@@ -28,5 +28,5 @@ it('an unprivileged user is told which permission is missing, and can discover w
   await terminal.shows(/found +3c:ec:ef:77:02:23 at .*maintenance/);
   await terminal.presses('C-c');
   await terminal.shows(/2 machines found; fill in 1 CHANGE-ME or empty value in rack\.yaml/);
-  expect((await stat(join(site.directory, 'rack.yaml'))).uid).toBe(nobody);
+  expect((await stat(join(workstation.directory, 'rack.yaml'))).uid).toBe(nobody);
 });

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Site } from './site.ts';
+import { Workstation } from './site.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Presses a key, which shows its command line, and then Enter, which runs it. */
@@ -25,11 +25,11 @@ it.concurrent.for([
   'at $columns × $rows, colour $hasColour: the TUI leads from an empty folder to a cluster, and a second operator pauses its upgrade',
   { timeout: 600_000 },
   async ({ columns, rows, hasColour }, { onTestFinished }) => {
-    const site = await Site.open(`screen-${columns}`);
-    onTestFinished(() => site.close());
-    await site.powerOn(4, 2);
+    const workstation = await Workstation.open(`screen-${columns}`);
+    onTestFinished(() => workstation.close());
+    await workstation.powerOn(4, 2);
     const sitDown = async (name: string) => {
-      const terminal = await site.terminal(name, hasColour ? [] : ['NO_COLOR=1']);
+      const terminal = await workstation.terminal(name, hasColour ? [] : ['NO_COLOR=1']);
       await terminal.resize(columns, rows);
       await terminal.runs('rackwright');
       return terminal;
@@ -63,7 +63,7 @@ it.concurrent.for([
     await one.sees(/node-1 +ready/);
     expect(await one.hasColour()).toBe(hasColour);
 
-    const file = join(site.directory, 'rack.yaml');
+    const file = join(workstation.directory, 'rack.yaml');
     await writeFile(file, (await readFile(file, 'utf8')).replace('v1.13.9', 'v1.13.10'));
     await one.presses('Down');
     await one.sees(/> . node-1/);

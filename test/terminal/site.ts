@@ -10,7 +10,7 @@ import { Terminal } from './terminal.ts';
 const bootAddress = '127.77.0.2';
 
 /** A user's folder and terminals, in a separate network namespace in which every port is free. */
-export class Site {
+export class Workstation {
   readonly directory: string;
   readonly #namespace: string;
   readonly #opened: { stop(): Promise<void> }[] = [];
@@ -21,16 +21,19 @@ export class Site {
   }
 
   /** `owner` is the uid that owns the folder. */
-  static async open(name: string, owner = 0): Promise<Site> {
-    const site = new Site(await mkdtemp(join(tmpdir(), `rackwright-${name}-`)), `t-${process.pid}-${name}`);
-    await runCommand('ip', ['netns', 'add', site.#namespace]);
-    await site.#ip('link set lo up');
+  static async open(name: string, owner = 0): Promise<Workstation> {
+    const workstation = new Workstation(
+      await mkdtemp(join(tmpdir(), `rackwright-${name}-`)),
+      `t-${process.pid}-${name}`,
+    );
+    await runCommand('ip', ['netns', 'add', workstation.#namespace]);
+    await workstation.#ip('link set lo up');
     // Tests the installed command, not the checkout.
-    await setUp({ prefix: site.directory, build: 'terminal' });
-    await writeFile(join(site.directory, 'metal-amd64-uki.efi'), Buffer.alloc(400_000, 'UKI'));
-    await copyFile(resolve('simulator/flux-install.yaml'), join(site.directory, 'flux-install.yaml'));
-    await chown(site.directory, owner, owner);
-    return site;
+    await setUp({ prefix: workstation.directory, build: 'terminal' });
+    await writeFile(join(workstation.directory, 'metal-amd64-uki.efi'), Buffer.alloc(400_000, 'UKI'));
+    await copyFile(resolve('simulator/flux-install.yaml'), join(workstation.directory, 'flux-install.yaml'));
+    await chown(workstation.directory, owner, owner);
+    return workstation;
   }
 
   /** Powers on two simulated machines, which network-boot from the well-known ports. */

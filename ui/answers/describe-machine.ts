@@ -1,12 +1,12 @@
 import type { MachineReport } from '../../core/machines/machine-report.ts';
 import { plural } from '../../core/values/plural.ts';
-import type { Look } from '../text/look.ts';
+import type { TerminalStyle } from '../text/look.ts';
 import { printable } from '../text/printable.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { renderAge, renderMebibytes } from './machine-table.ts';
 
 /** Renders a machine's details as text, with a reason for each unknown value. */
-export function describeMachine(machine: MachineReport, look: Pick<Look, 'isUtf8'>): string[] {
+export function describeMachine(machine: MachineReport, look: Pick<TerminalStyle, 'isUtf8'>): string[] {
   return [
     ...identityLines(machine),
     ...hardwareLines(machine),

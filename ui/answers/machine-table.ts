@@ -1,6 +1,6 @@
 import type { MachineReport } from '../../core/machines/machine-report.ts';
 import { plural } from '../../core/values/plural.ts';
-import type { Look } from '../text/look.ts';
+import type { TerminalStyle } from '../text/look.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { renderTable } from '../text/render-table.ts';
 
@@ -53,7 +53,7 @@ const columns: readonly Column[] = [
 /** Renders machines as a table. `isWide` adds the columns that do not fit a small terminal. */
 export function renderMachineTable(
   machines: readonly MachineReport[],
-  { isWide, ...look }: Pick<Look, 'isUtf8'> & { readonly isWide: boolean },
+  { isWide, ...look }: Pick<TerminalStyle, 'isUtf8'> & { readonly isWide: boolean },
 ): string[] {
   const shown = columns.filter((column) => isWide || !column.isWide);
   return renderTable(

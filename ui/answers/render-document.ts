@@ -1,15 +1,15 @@
-import { escapeSteering, jsonText, steers } from '../../core/values/json-text.ts';
+import { escapeTerminalControls, hasTerminalControls, safeJson } from '../../core/values/json-text.ts';
 
 /** Renders JSON or YAML with a trailing newline. Control characters are escaped, because it may go to a terminal. */
 export async function renderDocument(value: unknown, format: 'json' | 'yaml'): Promise<string> {
-  if (format === 'json') return `${jsonText(value, 2)}\n`;
+  if (format === 'json') return `${safeJson(value, 2)}\n`;
   const { Document, visit } = await import('yaml');
   const document = new Document(value);
   visit(document, {
     // YAML supports escapes only in double-quoted scalars.
     Scalar: (_, node) => {
-      if (typeof node.value === 'string' && steers(node.value)) node.type = 'QUOTE_DOUBLE';
+      if (typeof node.value === 'string' && hasTerminalControls(node.value)) node.type = 'QUOTE_DOUBLE';
     },
   });
-  return escapeSteering(document.toString());
+  return escapeTerminalControls(document.toString());
 }

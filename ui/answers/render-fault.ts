@@ -1,4 +1,4 @@
-import type { FaultView, Place } from '../../core/fault.ts';
+import type { FaultView, SourceLocation } from '../../core/fault.ts';
 
 /** Renders a fault as lines: title, locations, state, remedy and code. */
 export function renderFault(fault: FaultView): readonly [string, ...string[]] {
@@ -13,7 +13,7 @@ export function renderFault(fault: FaultView): readonly [string, ...string[]] {
   ];
 }
 
-function renderPlace({ file, path, line, column }: Place): string {
+function renderPlace({ file, path, line, column }: SourceLocation): string {
   const position = [file, line, column].filter((part) => part !== undefined).join(':');
   return path === '' ? position : `${position} ${path}`;
 }

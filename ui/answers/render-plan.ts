@@ -32,9 +32,9 @@ export function renderPlan(plan: PlanView): string {
     stepsTitle(plan),
     ...stepLines(plan.steps),
     ...gateLines(plan.steps),
-    ...answerLines(plan),
+    ...gateResultLines(plan),
     '',
-    ...claimLines(plan),
+    ...unverifiedLines(plan),
     ...summaryLines(plan),
   ].join('\n');
 }
@@ -54,7 +54,7 @@ function machineLines(machine: PlannedMachine, checks: readonly CheckResult[]): 
     ...wrapped(`${machine.name} (${machine.role}): ${move}`),
     ...wrapped(known.flat().join(', '), '    '),
     ...(machine.fingerprint === undefined ? [] : wrapped(`certificate ${machine.fingerprint}`, '    ')),
-    ...(machine.known === undefined ? [] : wrapped(proofLine(machine.known), '    ')),
+    ...(machine.known === undefined ? [] : wrapped(verificationLine(machine.known), '    ')),
     ...writeLines(machine),
     ...checkLines(checks.filter((check) => check.machine === machine.name)),
     ...changeLines(machine.changes),
@@ -62,7 +62,7 @@ function machineLines(machine: PlannedMachine, checks: readonly CheckResult[]): 
   ];
 }
 
-function proofLine({ kind, because }: MachineProof): string {
+function verificationLine({ kind, because }: MachineProof): string {
   switch (kind) {
     case 'proven':
       return `verified: ${because}`;
@@ -106,21 +106,21 @@ function checkLines(checks: readonly CheckResult[]): string[] {
 /** The key values shown for an entirely new machine config. The plan file has the rest. */
 const essentials =
   /^main (machine\.(type|install\.|network\.(hostname|interfaces)|kubelet\.image)|cluster\.(clusterName|controlPlane\.endpoint|network\.cni))|^(Hostname|Link|Bond|VLAN|DHCP|Layer2VIP|UnattendedInstall|Resolver|TimeSync)\w*Config/;
-const mostChanges = 40;
+const maxChanges = 40;
 
 function changeLines(changes: readonly PlannedChange[] | undefined): string[] {
   if (changes === undefined) return [];
   if (changes.length === 0) return ['    config: no change'];
   const isNew =
     changes.every(({ before }) => before === undefined) && changes.some(({ path }) => path === 'machine.type');
-  const told = changes
+  const shown = changes
     .filter(({ document, path }) => !isNew || essentials.test(`${document} ${path}`))
     .filter(({ path }) => path !== 'apiVersion' && path !== 'kind')
-    .slice(0, mostChanges);
-  const rest = changes.length - told.length;
+    .slice(0, maxChanges);
+  const rest = changes.length - shown.length;
   return [
     isNew ? '    new machine config:' : '    machine config changes:',
-    ...told.flatMap(({ document, path, before, after }) => {
+    ...shown.flatMap(({ document, path, before, after }) => {
       const where = document === 'main' ? path : `${document}: ${path}`;
       const what = [before === undefined ? [] : [`- ${before}`], after === undefined ? [] : [`+ ${after}`]].flat();
       return wrapped(`${where} ${isNew ? (after ?? '') : what.join(' ')}`, '      ');
@@ -174,20 +174,20 @@ function gateLines(steps: readonly PlannedStep[]): string[] {
   ];
 }
 
-const mostNames = 5;
-const objections = { stop: 'BLOCKS', wait: 'delays', pass: 'is overridden for' } as const;
+const maxNames = 5;
+const gateEffects = { stop: 'BLOCKS', wait: 'delays', pass: 'is overridden for' } as const;
 
 /** Reports the gate results at planning time. */
-function answerLines({ gates = [] }: PlanView): string[] {
+function gateResultLines({ gates = [] }: PlanView): string[] {
   const open = gates.filter(({ status, says }) => status !== 'pass' || says !== undefined);
   if (open.length === 0)
     return gates.length === 0 ? [] : ['Gates passed (some can only be evaluated later, before their step).'];
   return [
     'Gates that do not pass now:',
     ...open.flatMap(({ gate, status, machines, says = '', hint }) => {
-      const whom = machines.length > mostNames ? plural(machines.length, 'machine') : machines.join(', ');
+      const affected = machines.length > maxNames ? plural(machines.length, 'machine') : machines.join(', ');
       return [
-        ...wrapped(`!! ${gate} ${objections[status]} ${whom}: ${says}`, '  '),
+        ...wrapped(`!! ${gate} ${gateEffects[status]} ${affected}: ${says}`, '  '),
         ...(hint === undefined ? [] : wrapped(hint, '     ')),
       ];
     }),
@@ -195,7 +195,7 @@ function answerLines({ gates = [] }: PlanView): string[] {
 }
 
 /** Repeats the unverified machines next to the prompt, because approving the plan also accepts their certificates. */
-function claimLines({ machines }: PlanView): string[] {
+function unverifiedLines({ machines }: PlanView): string[] {
   const claimed = machines.filter(({ known, fingerprint }) => known?.kind === 'claimed' && fingerprint !== undefined);
   if (claimed.length === 0) return [];
   const names = claimed.map(({ name }) => name).join(', ');

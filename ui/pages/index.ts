@@ -1,8 +1,8 @@
 /** The interactive TUI. It has its own entry point, because few commands need it. */
 
 export { foldView } from '../run/fold-view.ts';
-export { type Browser, openBrowser, type Place } from './browser.ts';
-export type { Deed, KeyPress } from './keys/key-press.ts';
+export { type Navigation, type PageState, startNavigation } from './browser.ts';
+export type { KeyEffect, KeyPress } from './keys/key-press.ts';
 export { pressKey } from './keys/press-key.ts';
 export { openTerminal, type PagesTerminal } from './open-terminal.ts';
 export type { PageName } from './page.ts';

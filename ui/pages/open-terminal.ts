@@ -1,12 +1,12 @@
 import type { Millis } from '../../core/values/millis.ts';
-import { askLine } from '../renderers/ask-line.ts';
-import type { FaceOptions } from '../renderers/face.ts';
+import { promptLine } from '../renderers/ask-line.ts';
+import type { RendererOptions } from '../renderers/face.ts';
 import { openSink } from '../renderers/sink.ts';
-import { letGo } from '../screen/let-go.ts';
+import { releaseInput } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
 import { TerminalOutput } from '../screen/terminal-output.ts';
 import { printable } from '../text/printable.ts';
-import type { Browser } from './browser.ts';
+import type { Navigation } from './browser.ts';
 import { renderPage, rowsOnPage } from './frame/render-page.ts';
 import type { KeyPress } from './keys/key-press.ts';
 import { joinWords } from './keys/split-words.ts';
@@ -17,14 +17,14 @@ export interface PagesTerminal {
   /** The number of table rows that currently fit. */
   rowsOnPage(): number;
   /** Resolves when the frame has been transmitted, so that key responses do not queue behind stale frames. */
-  draw(browser: Browser, facts: RackFacts, now: Millis): Promise<void>;
+  draw(browser: Navigation, facts: RackFacts, now: Millis): Promise<void>;
   /** Suspends the TUI while `work` runs the command, and restores it once the user has acknowledged the result. */
   lend(words: readonly string[], work: () => Promise<string>): Promise<void>;
   close(): Promise<void>;
 }
 
 export async function openTerminal(
-  options: Omit<FaceOptions, 'err'>,
+  options: Omit<RendererOptions, 'err'>,
   onKey: (key: KeyPress) => void,
   signal: AbortSignal,
 ): Promise<PagesTerminal> {
@@ -43,11 +43,11 @@ export async function openTerminal(
     },
     lend: async (words, work) => {
       await screen.close();
-      await letGo(input);
+      await releaseInput(input);
       sink.write(`${printable(joinWords(['rackwright', ...words]), options)}\n`);
       const end = await work();
-      await askLine(`\n${end} Press Enter to return to the TUI.`, { input, sink }, signal);
-      await letGo(input);
+      await promptLine(`\n${end} Press Enter to return to the TUI.`, { input, sink }, signal);
+      await releaseInput(input);
       screen = open();
     },
     close: async () => {

@@ -1,6 +1,6 @@
 import type { Millis } from '../../core/values/millis.ts';
 import type { Segment } from '../screen/screen-row.ts';
-import type { Look } from '../text/look.ts';
+import type { TerminalStyle } from '../text/look.ts';
 import type { RackFacts } from './rack-facts.ts';
 
 export type PageName =
@@ -66,5 +66,5 @@ export interface Page {
   /** One sentence for the help. */
   readonly about: string;
   /** `now` is Unix time in milliseconds. */
-  content(facts: RackFacts, subject: Subject, now: Millis, look: Look): PageContent;
+  content(facts: RackFacts, subject: Subject, now: Millis, look: TerminalStyle): PageContent;
 }

@@ -93,10 +93,10 @@ export const noFacts: RackFacts = {
  * Whether the displayed run is active. The lock alone is not enough: it may be held briefly, or by a new run that has
  * emitted no event yet.
  */
-export const isUnderWay = ({ isRackBusy, run }: RackFacts): boolean => isRackBusy && run.outcome === undefined;
+export const isRunActive = ({ isRackBusy, run }: RackFacts): boolean => isRackBusy && run.outcome === undefined;
 
 /** Returns a warning if any reading is stale, so that an old healthy result is not mistaken for a current one. */
-export function caveatOf(...readings: readonly Reading<unknown>[]): string | undefined {
+export function staleWarning(...readings: readonly Reading<unknown>[]): string | undefined {
   const old = readings.find(({ value, problem }) => value !== undefined && problem !== undefined);
   return old === undefined ? undefined : `Stale data, refresh failed: ${old.problem}`;
 }

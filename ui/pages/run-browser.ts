@@ -2,25 +2,25 @@ import type { Millis } from '../../core/values/millis.ts';
 import type { RunView } from '../run/run-view.ts';
 import type { Row } from '../screen/screen-row.ts';
 import type { ScreenSize } from '../screen/terminal-output.ts';
-import type { Look } from '../text/look.ts';
-import { openBrowser } from './browser.ts';
+import type { TerminalStyle } from '../text/look.ts';
+import { startNavigation } from './browser.ts';
 import { renderPage, rowsOnPage } from './frame/render-page.ts';
 import type { KeyPress } from './keys/key-press.ts';
 import { pressKey } from './keys/press-key.ts';
 import { noFacts, type RackFacts } from './rack-facts.ts';
 
-const elsewhere = {
+const unavailable = {
   problem: 'Not available inside a run. Open rackwright in another terminal to see this page.',
 };
 
 /**
  * The pages shown in a run's own terminal, below its scrolling output. They are rendered from the run's events only.
  */
-export class RunBrowser {
-  readonly #look: Look;
-  #browser = openBrowser('run');
+export class RunPages {
+  readonly #look: TerminalStyle;
+  #browser = startNavigation('run');
 
-  constructor(look: Look) {
+  constructor(look: TerminalStyle) {
     this.#look = look;
   }
 
@@ -37,7 +37,7 @@ export class RunBrowser {
   render(view: RunView, now: Millis, size: ScreenSize, isStill: boolean): readonly Row[] {
     // The run's final lines already say everything.
     if (view.outcome !== undefined && view.steps.length === 0) return [];
-    const browser = isStill ? openBrowser('run') : this.#browser;
+    const browser = isStill ? startNavigation('run') : this.#browser;
     const rows = renderPage(browser, factsOf(view), { ...below(size), isShort: true, isStill }, now, this.#look);
     return isStill ? rows.slice(0, rows.findLastIndex((row) => row.length > 0) + 1) : rows;
   }
@@ -54,5 +54,5 @@ const factsOf = (run: RunView): RackFacts => ({
   isOwnRun: true,
   machines: { value: [] },
   gates: { value: [] },
-  ...{ racks: elsewhere, checks: elsewhere, storage: elsewhere, platform: elsewhere, journal: elsewhere },
+  ...{ racks: unavailable, checks: unavailable, storage: unavailable, platform: unavailable, journal: unavailable },
 });

@@ -1,14 +1,14 @@
 import type { Millis } from '../../core/values/millis.ts';
-import type { Look } from '../text/look.ts';
+import type { TerminalStyle } from '../text/look.ts';
 import { pageOf } from './all-pages.ts';
-import type { Place } from './browser.ts';
+import type { PageState } from './browser.ts';
 import { type PageContent, type PageRow, textOf } from './page.ts';
 import type { RackFacts } from './rack-facts.ts';
 
 const order = new Intl.Collator('en', { numeric: true });
 
 /** Returns the page's content, filtered and sorted. */
-export function contentAt(place: Place, facts: RackFacts, now: Millis, look: Look): PageContent {
+export function contentAt(place: PageState, facts: RackFacts, now: Millis, look: TerminalStyle): PageContent {
   const content = pageOf(place.page).content(facts, place, now, look);
   const wanted = place.filter.toLowerCase();
   const has = ({ cells }: PageRow) => cells.some((cell) => textOf(cell).toLowerCase().includes(wanted));
@@ -21,7 +21,7 @@ export function contentAt(place: Place, facts: RackFacts, now: Millis, look: Loo
 }
 
 /** Returns the index of the selected row, or 0 if that row is gone. */
-export const cursorIn = (rows: readonly PageRow[], { cursor }: Place): number =>
+export const cursorIn = (rows: readonly PageRow[], { cursor }: PageState): number =>
   Math.max(
     0,
     rows.findIndex(({ id }) => id === cursor),

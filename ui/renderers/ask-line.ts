@@ -10,7 +10,7 @@ export interface InputStream extends NodeJS.ReadableStream {
  * Prompts for a line and returns it without the newline, or `undefined` on EOF or abort. The terminal stays in
  * canonical mode, so it handles echo, line editing and Ctrl-C.
  */
-export async function askLine(
+export async function promptLine(
   question: string,
   { input, sink }: { readonly input: InputStream; readonly sink: Sink },
   signal: AbortSignal,

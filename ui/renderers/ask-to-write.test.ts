@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import { samplePlan } from '../testing/sample-run.ts';
-import { askToWrite } from './ask-to-write.ts';
+import { confirmPlan } from './ask-to-write.ts';
 
 const never = new AbortController().signal;
 
@@ -21,7 +21,7 @@ async function answerTo(
     if (typeof typed === 'string') input.end(typed);
     else if (typed !== undefined) input.write(typed[lines++]);
   };
-  const answer = askToWrite(
+  const answer = confirmPlan(
     samplePlan,
     { needsTypedNames },
     { input, sink: { write, flush: () => Promise.resolve() } },
@@ -30,7 +30,7 @@ async function answerTo(
   return { answer: await answer, said, input };
 }
 
-describe('askToWrite', () => {
+describe('confirmPlan', () => {
   it.each(['y\n', 'yes\n', 'YES\r\n', ' y \n'])('treats %j as yes', async (typed) => {
     expect((await answerTo(typed)).answer).toBe('yes');
   });

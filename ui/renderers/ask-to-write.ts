@@ -1,12 +1,12 @@
 import { disksWritten, type PlanView } from '../../core/plan/plan-view.ts';
 import { plural } from '../../core/values/plural.ts';
 import { printable } from '../text/printable.ts';
-import { askLine, type InputStream } from './ask-line.ts';
+import { type InputStream, promptLine } from './ask-line.ts';
 import type { Sink } from './sink.ts';
 
 export type Answer = 'yes' | 'no';
 
-export interface AskOptions {
+export interface ConfirmOptions {
   /** The machines that would lose data, whose names must be typed exactly. Empty if a plain yes is enough. */
   readonly needsTypedNames: readonly string[];
 }
@@ -16,9 +16,9 @@ export interface AskOptions {
  * An answer that is neither yes nor no is treated as a typo and prompts again. An empty line, "no", EOF, an aborted
  * `signal` and a non-terminal input all mean no.
  */
-export async function askToWrite(
+export async function confirmPlan(
   plan: PlanView,
-  { needsTypedNames }: AskOptions,
+  { needsTypedNames }: ConfirmOptions,
   ports: { readonly input: InputStream; readonly sink: Sink },
   signal: AbortSignal,
 ): Promise<Answer> {
@@ -27,10 +27,10 @@ export async function askToWrite(
     return 'no';
   }
   for (const question of questionsOf(plan, needsTypedNames)) {
-    let typed = await askLine(question.text, ports, signal);
+    let typed = await promptLine(question.text, ports, signal);
     while (typed !== undefined && !question.isYes(typed) && !isNo(typed)) {
       ports.sink.write(`${question.unclear(printable(typed, { isUtf8: false }))} Nothing has been written yet.\n`);
-      typed = await askLine(question.text, ports, signal);
+      typed = await promptLine(question.text, ports, signal);
     }
     if (typed !== undefined && question.isYes(typed)) continue;
     ports.sink.write(typed === undefined ? '\nNothing was written.\n' : 'Nothing was written.\n');

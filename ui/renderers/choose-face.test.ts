@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { chooseFace } from './choose-face.ts';
+import { chooseRenderer } from './choose-face.ts';
 
 const terminal = { isTty: true, noTui: false, env: { TERM: 'xterm-256color', LANG: 'en_US.UTF-8' } };
-const withEnv = (env: Record<string, string>) => chooseFace({ ...terminal, env: { ...terminal.env, ...env } });
+const withEnv = (env: Record<string, string>) => chooseRenderer({ ...terminal, env: { ...terminal.env, ...env } });
 
-describe('chooseFace', () => {
+describe('chooseRenderer', () => {
   it('selects the coloured TUI on a terminal', () => {
-    expect(chooseFace(terminal)).toEqual({ kind: 'screen', hasColour: true, isUtf8: true });
+    expect(chooseRenderer(terminal)).toEqual({ kind: 'screen', hasColour: true, isUtf8: true });
   });
 
   it('selects plain lines without colour for a pipe', () => {
-    expect(chooseFace({ ...terminal, isTty: false })).toMatchObject({ kind: 'plain', hasColour: false });
+    expect(chooseRenderer({ ...terminal, isTty: false })).toMatchObject({ kind: 'plain', hasColour: false });
   });
 
   it('selects JSON when requested, even on a terminal', () => {
-    expect(chooseFace({ ...terminal, output: 'json' })).toMatchObject({ kind: 'json', hasColour: false });
+    expect(chooseRenderer({ ...terminal, output: 'json' })).toMatchObject({ kind: 'json', hasColour: false });
   });
 
   it('selects plain lines for --no-tui, screen readers, CI and dumb terminals', () => {
-    expect(chooseFace({ ...terminal, noTui: true }).kind).toBe('plain');
+    expect(chooseRenderer({ ...terminal, noTui: true }).kind).toBe('plain');
     expect(withEnv({ INK_SCREEN_READER: 'true' }).kind).toBe('plain');
     expect(withEnv({ CI: 'true' }).kind).toBe('plain');
     expect(withEnv({ TERM: 'dumb' }).kind).toBe('plain');
@@ -33,7 +33,7 @@ describe('chooseFace', () => {
   it('reads the locale in POSIX order: LC_ALL, LC_CTYPE, LANG', () => {
     expect(withEnv({ LC_ALL: 'C' }).isUtf8).toBe(false);
     expect(withEnv({ LANG: 'C', LC_CTYPE: 'C.utf8' }).isUtf8).toBe(true);
-    expect(chooseFace({ ...terminal, env: { TERM: 'xterm' } }).isUtf8).toBe(false);
+    expect(chooseRenderer({ ...terminal, env: { TERM: 'xterm' } }).isUtf8).toBe(false);
   });
 
   it('uses ASCII and a rate limit for a serial terminal', () => {

@@ -1,9 +1,9 @@
-import type { Look } from '../text/look.ts';
+import type { TerminalStyle } from '../text/look.ts';
 
 /** The renderer that displays a run. */
-export type FaceKind = 'screen' | 'plain' | 'json';
+export type RendererKind = 'screen' | 'plain' | 'json';
 
-export interface FaceWishes {
+export interface RendererPreferences {
   /** Standard output is a terminal. */
   readonly isTty: boolean;
   /** The value of -o, if given. */
@@ -18,12 +18,12 @@ export interface FaceWishes {
  * follows no-color.org (any non-empty value). Terminals that predate UTF-8 (vt100, vt220, as serial consoles report)
  * get ASCII regardless of the locale, limited to 9600 baud.
  */
-export function chooseFace({
+export function chooseRenderer({
   isTty,
   output,
   noTui,
   env,
-}: FaceWishes): { readonly kind: FaceKind; readonly bytesPerSecond?: number } & Look {
+}: RendererPreferences): { readonly kind: RendererKind; readonly bytesPerSecond?: number } & TerminalStyle {
   const isSet = (name: string) => (env[name] ?? '') !== '';
   const term = env['TERM'] ?? '';
   const isDumb = term === '' || term === 'dumb';

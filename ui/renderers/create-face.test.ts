@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import { millis } from '../../core/values/millis.ts';
 import { sampleFault, samplePlan, sampleRun, stamp } from '../testing/sample-run.ts';
-import type { FaceKind } from './choose-face.ts';
-import { createFace } from './create-face.ts';
+import type { RendererKind } from './choose-face.ts';
+import { createRenderer } from './create-face.ts';
 
 const clock = {
   now: () => new Date('2026-09-11T10:00:00Z'),
@@ -25,10 +25,10 @@ class Collected extends PassThrough {
   }
 }
 
-function faceOf(kind: FaceKind, { isTTY = false } = {}) {
+function faceOf(kind: RendererKind, { isTTY = false } = {}) {
   const [out, err] = [new Collected(), new Collected()];
   const input = Object.assign(new PassThrough(), { isTTY });
-  return { face: createFace({ kind, out, err, input, clock, isUtf8: false, hasColour: false }), out, err, input };
+  return { face: createRenderer({ kind, out, err, input, clock, isUtf8: false, hasColour: false }), out, err, input };
 }
 
 const failed: Event = {
@@ -66,7 +66,7 @@ describe('the plain renderer', () => {
     const { face, out, err, input } = faceOf('plain', { isTTY: true });
     face.show(stamp({ type: 'plan.proposed', plan: samplePlan }));
     input.write('y\n');
-    expect(await face.askToWrite(samplePlan, { needsTypedNames: [] }, never)).toBe('yes');
+    expect(await face.confirmPlan(samplePlan, { needsTypedNames: [] }, never)).toBe('yes');
     await face.close();
     expect(out.text.match(/serial S64FNX0R900001/g)).toHaveLength(1);
     expect(err.text).toBe('Write 2 disks and run these steps? [y/N] ');
@@ -74,7 +74,7 @@ describe('the plain renderer', () => {
 
   it('shows the plan before prompting if it has not been shown', async () => {
     const { face, out } = faceOf('plain');
-    expect(await face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('no');
+    expect(await face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('no');
     await face.close();
     expect(out.text).toContain('!! DATA WILL BE LOST on 1 disk');
   });
@@ -92,7 +92,7 @@ describe('the JSON renderer', () => {
     const { face, out, err, input } = faceOf('json', { isTTY: true });
     for (const event of [...sampleRun, failed]) face.show(stamp(event));
     input.write('node-1\n');
-    expect(await face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('yes');
+    expect(await face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('yes');
     await face.close();
     const types = out.text
       .trimEnd()

@@ -1,17 +1,17 @@
-import type { FaceKind } from './choose-face.ts';
-import type { Face, FaceOptions } from './face.ts';
-import { createJsonFace } from './json-face.ts';
-import { createPlainFace } from './plain-face.ts';
-import { createScreenFace } from './screen-face.ts';
+import type { RendererKind } from './choose-face.ts';
+import type { Renderer, RendererOptions } from './face.ts';
+import { createJsonRenderer } from './json-face.ts';
+import { createPlainRenderer } from './plain-face.ts';
+import { createTuiRenderer } from './screen-face.ts';
 
 /** Creates a renderer of this kind on these streams. It reads neither the environment nor the process. */
-export function createFace({ kind, ...options }: FaceOptions & { readonly kind: FaceKind }): Face {
+export function createRenderer({ kind, ...options }: RendererOptions & { readonly kind: RendererKind }): Renderer {
   switch (kind) {
     case 'screen':
-      return createScreenFace(options);
+      return createTuiRenderer(options);
     case 'plain':
-      return createPlainFace(options);
+      return createPlainRenderer(options);
     case 'json':
-      return createJsonFace(options);
+      return createJsonRenderer(options);
   }
 }

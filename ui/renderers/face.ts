@@ -1,22 +1,22 @@
 import type { StampedEvent } from '../../core/event.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { Clock } from '../../core/ports.ts';
-import type { Look } from '../text/look.ts';
+import type { TerminalStyle } from '../text/look.ts';
 import type { InputStream } from './ask-line.ts';
-import type { Answer, AskOptions } from './ask-to-write.ts';
+import type { Answer, ConfirmOptions } from './ask-to-write.ts';
 import type { OutputStream } from './sink.ts';
 
 /** Displays a run to the operator. Nothing that happens to a renderer, including closing it, affects the run. */
-export interface Face {
+export interface Renderer {
   /** Displays the event. Returns immediately and never throws. */
   show(event: StampedEvent): void;
   /** Prompts for approval of the plan. Anything but a clear yes is `no`. `signal` cancels the prompt. */
-  askToWrite(plan: PlanView, options: AskOptions, signal: AbortSignal): Promise<Answer>;
+  confirmPlan(plan: PlanView, options: ConfirmOptions, signal: AbortSignal): Promise<Answer>;
   /** Resolves when all output has been written. */
   close(): Promise<void>;
 }
 
-export interface FaceOptions extends Look {
+export interface RendererOptions extends TerminalStyle {
   readonly out: OutputStream;
   readonly err: OutputStream;
   readonly input: InputStream;

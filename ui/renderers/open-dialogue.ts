@@ -1,12 +1,12 @@
-import { letGo } from '../screen/let-go.ts';
+import { releaseInput } from '../screen/let-go.ts';
 import { wrapText } from '../text/fit-text.ts';
 import { printable } from '../text/printable.ts';
-import { askLine } from './ask-line.ts';
-import type { FaceOptions } from './face.ts';
+import { promptLine } from './ask-line.ts';
+import type { RendererOptions } from './face.ts';
 import { openSink } from './sink.ts';
 
 /** Opens a line-based dialogue that works with any terminal and screen reader. */
-export function openDialogue({ out, input }: Pick<FaceOptions, 'out' | 'input'>) {
+export function openDialogue({ out, input }: Pick<RendererOptions, 'out' | 'input'>) {
   const sink = openSink(out);
   return {
     say: (line: string): void => {
@@ -15,8 +15,8 @@ export function openDialogue({ out, input }: Pick<FaceOptions, 'out' | 'input'>)
     },
     /** Returns `undefined` on EOF or when `signal` aborts. */
     ask: async (prompt: string, signal: AbortSignal): Promise<string | undefined> => {
-      await letGo(input);
-      return askLine(prompt, { input, sink }, signal);
+      await releaseInput(input);
+      return promptLine(prompt, { input, sink }, signal);
     },
   };
 }

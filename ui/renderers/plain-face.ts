@@ -2,13 +2,13 @@ import { renderPlan } from '../answers/render-plan.ts';
 import { describeEvent } from '../run/describe-event.ts';
 import { foldView } from '../run/fold-view.ts';
 import { emptyView } from '../run/run-view.ts';
-import { askToWrite } from './ask-to-write.ts';
-import type { Face, FaceOptions } from './face.ts';
+import { confirmPlan } from './ask-to-write.ts';
+import type { Renderer, RendererOptions } from './face.ts';
 import { renderPlain } from './render-plain.ts';
 import { openSink } from './sink.ts';
 
 /** Prints one line per notable event to stdout, or to stderr for a fault. */
-export function createPlainFace(options: Pick<FaceOptions, 'out' | 'err' | 'input' | 'isUtf8'>): Face {
+export function createPlainRenderer(options: Pick<RendererOptions, 'out' | 'err' | 'input' | 'isUtf8'>): Renderer {
   const { out, input } = options;
   const lines = openSink(out);
   const faults = openSink(options.err);
@@ -22,10 +22,10 @@ export function createPlainFace(options: Pick<FaceOptions, 'out' | 'err' | 'inpu
       if (line !== undefined) (isFault ? faults : lines).write(`${line}\n`);
       view = foldView(view, event);
     },
-    askToWrite: (plan, asked, signal) => {
+    confirmPlan: (plan, asked, signal) => {
       if (view.plan?.digest !== plan.digest) lines.write(`${renderPlan(plan)}\n`);
       // If stdout is redirected, prompt on stderr so that the user sees it.
-      return askToWrite(plan, asked, { input, sink: out.isTTY === true ? lines : faults }, signal);
+      return confirmPlan(plan, asked, { input, sink: out.isTTY === true ? lines : faults }, signal);
     },
     close: async () => {
       isClosed = true;

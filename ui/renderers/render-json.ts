@@ -1,5 +1,5 @@
 import type { StampedEvent } from '../../core/event.ts';
-import { jsonText } from '../../core/values/json-text.ts';
+import { safeJson } from '../../core/values/json-text.ts';
 
 /**
  * Renders an event as one line of NDJSON, without the newline, tagged with apiVersion and kind. Event fields keep their
@@ -7,5 +7,5 @@ import { jsonText } from '../../core/values/json-text.ts';
  */
 export function renderJson(event: StampedEvent): string {
   const { type, at, ...rest } = event;
-  return jsonText({ apiVersion: 'rackwright.dev/v1alpha1', kind: 'Event', type, at, ...rest });
+  return safeJson({ apiVersion: 'rackwright.dev/v1alpha1', kind: 'Event', type, at, ...rest });
 }

@@ -16,10 +16,10 @@ export function renderPlain(
   before: RunView,
   look: { readonly isUtf8: boolean },
 ): string | undefined {
-  const told = describeEvent(event, before);
-  if (told === undefined) return undefined;
-  const [first, ...more] = told.lines;
-  const head = `${renderInstant(event.at)} ${told.word.padEnd(wordWidth)}${printable(first, look)}`;
+  const described = describeEvent(event, before);
+  if (described === undefined) return undefined;
+  const [first, ...more] = described.lines;
+  const head = `${renderInstant(event.at)} ${described.word.padEnd(wordWidth)}${printable(first, look)}`;
   const indent = event.type === 'plan.proposed' ? '' : '    ';
   return [head, ...more.map((line) => (indent + printable(line, look)).trimEnd())].join('\n');
 }

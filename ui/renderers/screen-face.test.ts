@@ -6,7 +6,7 @@ import type { Clock } from '../../core/ports.ts';
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 import { FakeTerminal } from '../testing/fake-terminal.ts';
 import { sampleFault, samplePlan, sampleRun, stamp } from '../testing/sample-run.ts';
-import { createScreenFace } from './screen-face.ts';
+import { createTuiRenderer } from './screen-face.ts';
 
 // Force colour support. A pipe has none by default, which would hide unwanted colour from these tests.
 vi.hoisted(() => {
@@ -49,7 +49,7 @@ function openFace(terminal = new FakeTerminal(), look = { isUtf8: false, hasColo
   const clock = new SteppedClock();
   const nothing = () => undefined;
   const input = Object.assign(new PassThrough(), { isTTY: true, setRawMode: nothing, ref: nothing, unref: nothing });
-  const face = createScreenFace({ out: terminal, err: terminal, input, clock, onInterrupt, ...look });
+  const face = createTuiRenderer({ out: terminal, err: terminal, input, clock, onInterrupt, ...look });
   const show = (...events: Event[]) => {
     for (const [index, event] of events.entries()) face.show(stamp(event, index));
   };
@@ -281,7 +281,7 @@ describe('keys during a run', () => {
     const { terminal, input, show, see, face } = openFace(undefined, undefined, () => undefined);
     show(...sampleRun.slice(0, 8));
     await see(/\[3 run\]/);
-    const answer = face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never);
+    const answer = face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never);
     await terminal.shows(/Type its name to confirm, or Enter to cancel:$/);
     input.write('node-1\n');
     expect(await answer).toBe('yes');
@@ -310,7 +310,7 @@ describe('the prompt', () => {
     const { terminal, clock, input, show, face } = openFace();
     show(...sampleRun.slice(0, 8));
     await clock.advance(seconds(1));
-    const answer = face.askToWrite(samplePlan, { needsTypedNames: ['node-1'] }, never);
+    const answer = face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never);
     await terminal.shows(/Type its name to confirm, or Enter to cancel:$/);
     expect(terminal.text).not.toContain('  NAME');
     expect(terminal.text.match(/serial S64FNX0R900001/g)).toHaveLength(1);
@@ -327,7 +327,7 @@ describe('the prompt', () => {
     const { terminal, clock, input, show, face } = openFace();
     show(...sampleRun.slice(0, 8));
     await clock.advance(seconds(1));
-    const answer = face.askToWrite(samplePlan, { needsTypedNames: [] }, never);
+    const answer = face.confirmPlan(samplePlan, { needsTypedNames: [] }, never);
     await terminal.shows(/\[y\/N\]$/);
     show({ type: 'machine.observed', machine: 'cp-1', address: '10.0.0.101', stage: 'rebooting' });
     const drawn = clock.advance(seconds(5));
@@ -342,7 +342,7 @@ describe('the prompt', () => {
   it('does not block the renderer from closing', async () => {
     const { terminal, show, face } = openFace();
     show(...sampleRun.slice(0, 8));
-    const answer = face.askToWrite(samplePlan, { needsTypedNames: [] }, never);
+    const answer = face.confirmPlan(samplePlan, { needsTypedNames: [] }, never);
     await terminal.shows(/\[y\/N\]$/);
     await face.close();
     expect(await answer).toBe('no');

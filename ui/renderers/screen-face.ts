@@ -1,21 +1,21 @@
 import { type Millis, millis } from '../../core/values/millis.ts';
 import { renderPlan } from '../answers/render-plan.ts';
 import type { KeyPress } from '../pages/keys/key-press.ts';
-import type { RunBrowser } from '../pages/run-browser.ts';
+import type { RunPages } from '../pages/run-browser.ts';
 import { foldView } from '../run/fold-view.ts';
 import { emptyView } from '../run/run-view.ts';
 import { framePauses } from '../screen/frame-pauses.ts';
-import { letGo } from '../screen/let-go.ts';
+import { releaseInput } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
 import { renderFinished } from '../screen/render-finished.ts';
 import type { Segment } from '../screen/screen-row.ts';
 import { TerminalOutput } from '../screen/terminal-output.ts';
-import { askToWrite } from './ask-to-write.ts';
-import type { Face, FaceOptions } from './face.ts';
+import { confirmPlan } from './ask-to-write.ts';
+import type { Renderer, RendererOptions } from './face.ts';
 import { openSink } from './sink.ts';
 
 /** Creates the TUI renderer: finished lines scroll above, and the interactive run page is redrawn in place below. */
-export function createScreenFace(options: FaceOptions): Face {
+export function createTuiRenderer(options: RendererOptions): Renderer {
   const { clock, input, onInterrupt } = options;
   const sink = openSink(options.out);
   const terminal = new TerminalOutput(options.out, sink, {
@@ -30,9 +30,9 @@ export function createScreenFace(options: FaceOptions): Face {
   let drawnSecond = 0;
   let pauses = framePauses(millis(0));
   /** Monotonic time. */
-  let newsDueAt = 0;
+  let nextUpdateAt = 0;
   let screen: LiveScreen | undefined;
-  let browser: RunBrowser | undefined;
+  let browser: RunPages | undefined;
   // A terminal hangup during a read must not crash the process.
   if (onInterrupt !== undefined) input.on('error', () => undefined);
 
@@ -59,21 +59,21 @@ export function createScreenFace(options: FaceOptions): Face {
     const lines = pending;
     pending = [];
     // Load the pages and Ink lazily, so that runs without a terminal do not pay for them.
-    browser ??= new (await import('../pages/run-browser.ts')).RunBrowser(options);
+    browser ??= new (await import('../pages/run-browser.ts')).RunPages(options);
     const onKey = onInterrupt === undefined ? undefined : press;
     screen ??= (await import('../screen/open-screen.tsx')).openScreen(terminal, { ...options, onKey, isAlone: false });
     const isStill = onKey === undefined || closing.signal.aborted;
     const begun = clock.monotonic();
     await screen.paint(browser.render(view, now(), terminal, isStill), lines);
     pauses = framePauses(millis(clock.monotonic() - begun));
-    newsDueAt = begun + pauses.beforeNews;
+    nextUpdateAt = begun + pauses.beforeUpdate;
   };
 
   const draw = async (): Promise<void> => {
     while (!closing.signal.aborted) {
       const isStale =
         screen !== undefined && view.outcome === undefined && secondOf(clock.now().getTime()) !== drawnSecond;
-      if (isPressed || ((isDirty || isStale) && clock.monotonic() >= newsDueAt)) await inTurn(paint);
+      if (isPressed || ((isDirty || isStale) && clock.monotonic() >= nextUpdateAt)) await inTurn(paint);
       await clock.sleep(millis(Math.max(pauses.beforeKey, terminal.takeLineTime(options))), closing.signal);
     }
   };
@@ -88,15 +88,15 @@ export function createScreenFace(options: FaceOptions): Face {
       view = foldView(view, event);
       isDirty = true;
     },
-    askToWrite: (plan, asked, signal) =>
+    confirmPlan: (plan, asked, signal) =>
       inTurn(async () => {
         const wasShown = view.plan?.digest === plan.digest;
         if (!wasShown) pending.push(...renderPlan(plan).split('\n').map(asLine));
         await paint();
         await screen?.clear();
         screen = undefined;
-        if (onInterrupt !== undefined) await letGo(input);
-        return askToWrite(plan, asked, { input, sink }, AbortSignal.any([signal, closing.signal]));
+        if (onInterrupt !== undefined) await releaseInput(input);
+        return confirmPlan(plan, asked, { input, sink }, AbortSignal.any([signal, closing.signal]));
       }),
     close: async () => {
       closing.abort();

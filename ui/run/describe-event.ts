@@ -21,10 +21,10 @@ export interface EventLines {
 }
 
 /** Maximum number of distinct drop reasons that are printed. Further ones are only counted. */
-const toldDropReasons = 20;
+const maxDropReasons = 20;
 
 /** Maximum number of unknown machines that are printed: MAC addresses are easy to spoof, and terminals are slow. */
-const toldStrangers = 64;
+const maxUnknownMachines = 64;
 
 /**
  * Describes an event, or returns `undefined` if it adds nothing new. `before` is the view before the event, so that a
@@ -44,9 +44,9 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
         isPassing: true,
       };
     case 'boot.decided': {
-      const isStranger = event.machine === undefined;
-      if (isStranger && before.strangers.length >= toldStrangers) return undefined;
-      if (isStranger && before.strangers.some(({ mac }) => mac === event.mac)) return undefined;
+      const isUnknown = event.machine === undefined;
+      if (isUnknown && before.strangers.length >= maxUnknownMachines) return undefined;
+      if (isUnknown && before.strangers.some(({ mac }) => mac === event.mac)) return undefined;
       const who = event.machine === undefined ? event.mac : `${event.machine} (${event.mac})`;
       return { word: 'boot', lines: [`${who} via ${event.firmware}: ${event.decision}`], isPassing: true };
     }
@@ -68,7 +68,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
         isPassing: true,
       };
     case 'packet.dropped':
-      if (before.drops.has(event.reason) || before.drops.size >= toldDropReasons) return undefined;
+      if (before.drops.has(event.reason) || before.drops.size >= maxDropReasons) return undefined;
       return { word: 'dropped', lines: [`packet from ${event.from}: ${event.reason}`], isPassing: true };
     case 'lease.changed': {
       if (event.state === 'renewed') return undefined;
@@ -89,7 +89,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
     case 'machine.held': {
       const known = before.strangers.find((stranger) => stranger.mac === event.mac);
       if (known?.reason === event.reason && known.address === event.address) return undefined;
-      if (known === undefined && before.strangers.length >= toldStrangers) return undefined;
+      if (known === undefined && before.strangers.length >= maxUnknownMachines) return undefined;
       const who = event.address === undefined ? event.mac : `${event.mac} at ${event.address}`;
       return { word: 'held', lines: [`${who}: ${event.reason}`], tone: 'bad' };
     }
@@ -154,7 +154,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
         tone: 'bad',
       };
     case 'order.given':
-      return { word: event.order, lines: [describeOrder(event)], tone: 'loud' };
+      return { word: event.order, lines: [describeControlRequest(event)], tone: 'loud' };
     case 'file.written':
       return { word: 'written', lines: [`${event.what}: ${event.path}`] };
     case 'run.interrupted':
@@ -163,7 +163,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       const end = `${event.outcome} (exit code ${event.exitCode})`;
       const next = event.next === undefined ? [] : [`next  ${event.next}`];
       const tone = event.exitCode === 0 ? 'good' : 'bad';
-      const told = event.fault === undefined || isTold(event.fault, before) ? [] : renderFault(event.fault);
+      const told = event.fault === undefined || wasReported(event.fault, before) ? [] : renderFault(event.fault);
       // Exit code 2 means that changes are pending, which is not a failure.
       const isFault = event.exitCode !== 0 && event.exitCode !== 2;
       return {
@@ -176,7 +176,11 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
   }
 }
 
-function describeOrder({ order, machine = '', reason = '' }: Extract<StampedEvent, { type: 'order.given' }>): string {
+function describeControlRequest({
+  order,
+  machine = '',
+  reason = '',
+}: Extract<StampedEvent, { type: 'order.given' }>): string {
   switch (order) {
     case 'pause':
       return `operations paused; machines in progress will finish: ${reason}`;
@@ -198,7 +202,7 @@ const interruption = (inFlight: readonly string[]): string =>
 
 const stepIn = (view: RunView, id: string): StepView | undefined => view.steps.find((step) => step.id === id);
 
-const isTold = (fault: FaultView, { steps }: RunView): boolean =>
+const wasReported = (fault: FaultView, { steps }: RunView): boolean =>
   steps.some((step) => step.fault?.code === fault.code && step.fault.title === fault.title);
 
 function countRoles(machines: readonly { readonly role: string }[]): string {

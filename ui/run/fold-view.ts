@@ -4,12 +4,12 @@ import type { CheckResult } from '../../core/plan/check-result.ts';
 import { millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { changeStep, foldPlan } from './fold-steps.ts';
-import { emptyView, type MachineView, type RunView, type StepView, type StrangerView } from './run-view.ts';
+import { emptyView, type MachineView, type RunView, type StepView, type UnknownMachineView } from './run-view.ts';
 
 type EventOf<Type extends StampedEvent['type']> = Extract<StampedEvent, { type: Type }>;
 
 /** Maximum number of unknown machines kept, because MAC addresses are easy to spoof. The oldest is dropped first. */
-const mostStrangers = 1024;
+const maxUnknownMachines = 1024;
 
 /** Returns the view after this event. Pure: the same events always produce the same view. */
 export function foldView(view: RunView, event: StampedEvent): RunView {
@@ -54,9 +54,9 @@ function foldRun(view: RunView, event: StampedEvent): RunView {
         strangers: view.strangers.filter((stranger) => stranger.address !== event.address),
       };
     case 'machine.found':
-      return changeStranger(view, { mac: event.mac, address: event.address, reason: event.about, isFound: true });
+      return changeUnknownMachine(view, { mac: event.mac, address: event.address, reason: event.about, isFound: true });
     case 'machine.held':
-      return changeStranger(view, {
+      return changeUnknownMachine(view, {
         mac: event.mac,
         reason: event.reason,
         ...(event.address === undefined ? {} : { address: event.address }),
@@ -124,7 +124,7 @@ function foldDecision(view: RunView, event: EventOf<'boot.decided'>): RunView {
   const { mac, firmware, decision, machine } = event;
   if (machine === undefined) {
     const known = view.strangers.find((stranger) => stranger.mac === mac);
-    return changeStranger(view, { mac, firmware, reason: known?.reason ?? decision });
+    return changeUnknownMachine(view, { mac, firmware, reason: known?.reason ?? decision });
   }
   return {
     ...changeMachine(view, machine, {
@@ -144,9 +144,9 @@ function changeMachine(view: RunView, name: string, change: Partial<MachineView>
   };
 }
 
-function changeStranger(view: RunView, change: StrangerView): RunView {
+function changeUnknownMachine(view: RunView, change: UnknownMachineView): RunView {
   const before = view.strangers.find((stranger) => stranger.mac === change.mac);
-  if (before === undefined) return { ...view, strangers: [...view.strangers, change].slice(-mostStrangers) };
+  if (before === undefined) return { ...view, strangers: [...view.strangers, change].slice(-maxUnknownMachines) };
   return {
     ...view,
     strangers: view.strangers.map((stranger) => (stranger === before ? { ...before, ...change } : stranger)),

@@ -1,5 +1,5 @@
 /** Memoizes `derive` per immutable object. Most of a frame's input is unchanged from the previous frame. */
-export function onceForEach<From extends object, To>(derive: (from: From) => To): (from: From) => To {
+export function memoizeByObject<From extends object, To>(derive: (from: From) => To): (from: From) => To {
   const derived = new WeakMap<From, To>();
   return (from) => {
     const known = derived.get(from);

@@ -1,6 +1,6 @@
-import { longestWay } from '../../core/plan/longest-way.ts';
+import { criticalPathLength } from '../../core/plan/longest-way.ts';
 import { type Millis, millis, minutes } from '../../core/values/millis.ts';
-import { beginningOf, type RunView } from './run-view.ts';
+import { type RunView, stepStartTime } from './run-view.ts';
 
 /**
  * Estimates the remaining time of an approved run from its plan and progress. Returns `undefined` before approval,
@@ -9,10 +9,10 @@ import { beginningOf, type RunView } from './run-view.ts';
 export function remainingTime({ plan, approved, steps, outcome }: RunView, now: Millis): Millis | undefined {
   if (plan === undefined || approved === undefined || outcome !== undefined) return undefined;
   const byId = new Map(steps.map((step) => [step.id, step]));
-  const rest = longestWay(plan.steps, ({ id, estimatedMinutes = 0 }) => {
+  const rest = criticalPathLength(plan.steps, ({ id, estimatedMinutes = 0 }) => {
     const step = byId.get(id);
     if (step?.status === 'done') return 0;
-    const begun = step === undefined ? undefined : beginningOf(step);
+    const begun = step === undefined ? undefined : stepStartTime(step);
     return Math.max(0, minutes(estimatedMinutes) - (begun === undefined ? 0 : now - begun));
   });
   return rest === 0 ? undefined : millis(rest);

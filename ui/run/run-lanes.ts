@@ -5,15 +5,15 @@ import { type Millis, millis, minutes } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { type MachineState, machineStates, stateOf } from './machine-state.ts';
-import { onceForEach } from './once-for-each.ts';
+import { memoizeByObject } from './once-for-each.ts';
 import {
-  beginningOf,
   isActive,
   type MachineView,
   type RunView,
   type StepStatus,
   type StepView,
-  type StrangerView,
+  stepStartTime,
+  type UnknownMachineView,
 } from './run-view.ts';
 
 /** One row of the run page: a machine, the rack-wide steps or the boot server. */
@@ -58,13 +58,13 @@ export function lanesOf(view: RunView, now: Millis): readonly Lane[] {
       const lane = laneOfSteps(machine.name, steps, estimates, now);
       return [{ ...lane, machine: machine.name, state: stateWith(lane, stateOf(machine, { steps, plan: view.plan })) }];
     }),
-    ...view.strangers.map(laneOfStranger),
+    ...view.strangers.map(laneOfUnknownMachine),
     ...laneOfBoots(view),
   ];
   return lanes.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-const estimatesOf = onceForEach(
+const estimatesOf = memoizeByObject(
   (steps: PlanView['steps']) => new Map(steps.map(({ id, estimatedMinutes = 0 }) => [id, estimatedMinutes])),
 );
 
@@ -111,7 +111,7 @@ function laneOfSteps(
 function leftOf(step: StepView, estimate: Millis, now: Millis): number {
   const { status } = step;
   if (status === 'done' || status === 'failed' || status === 'held') return 0;
-  return Math.max(0, estimate - (now - (beginningOf(step) ?? now)));
+  return Math.max(0, estimate - (now - (stepStartTime(step) ?? now)));
 }
 
 /** A machine with an active step is shown as working even if it has not been seen. */
@@ -134,7 +134,7 @@ function laneOfMachine(machine: MachineView, view: RunView, now: Millis): Lane {
   };
 }
 
-const laneOfStranger = ({ mac, address, firmware, reason, isFound }: StrangerView): Lane => {
+const laneOfUnknownMachine = ({ mac, address, firmware, reason, isFound }: UnknownMachineView): Lane => {
   const who = [address, isFound ? undefined : firmware].filter((part) => part !== undefined).join(' ');
   return {
     name: mac,

@@ -5,7 +5,7 @@ import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { onceForEach } from './once-for-each.ts';
+import { memoizeByObject } from './once-for-each.ts';
 
 /** The state derived from a run's events. Renderers draw from it and add nothing to it. */
 export interface RunView {
@@ -16,7 +16,7 @@ export interface RunView {
   /** In the order of the rack file. */
   readonly machines: readonly MachineView[];
   /** Machines that requested a boot and are not in the rack file. */
-  readonly strangers: readonly StrangerView[];
+  readonly strangers: readonly UnknownMachineView[];
   /** The last boot of each machine. */
   readonly boots: BootTimelines;
   /** The last boot file transfer. */
@@ -51,7 +51,7 @@ export interface MachineView {
   readonly boot?: { readonly mac: MacAddress; readonly firmware: string; readonly decision: string };
 }
 
-export interface StrangerView {
+export interface UnknownMachineView {
   readonly mac: MacAddress;
   readonly address?: string;
   readonly firmware?: string;
@@ -103,7 +103,7 @@ export const emptyView: RunView = {
 };
 
 /** Returns the time of a step's first event, as Unix time in milliseconds. */
-export const beginningOf = onceForEach(({ since }: StepView) =>
+export const stepStartTime = memoizeByObject(({ since }: StepView) =>
   since === undefined ? undefined : parseTimestamp(since),
 );
 

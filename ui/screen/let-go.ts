@@ -5,7 +5,7 @@ import type { InputStream } from '../renderers/ask-line.ts';
  * Stops reading the terminal so that another reader can take over. Node stops one event loop turn after `pause`, and
  * not at all if a listener has only just been removed. Until then it would consume the next reader's input.
  */
-export async function letGo(input: InputStream): Promise<void> {
+export async function releaseInput(input: InputStream): Promise<void> {
   await setImmediate();
   input.pause();
   await setImmediate();

@@ -8,7 +8,7 @@ export interface ScreenSize {
   readonly rows: number;
 }
 
-const usualSize: ScreenSize = { columns: 80, rows: 24 };
+const defaultSize: ScreenSize = { columns: 80, rows: 24 };
 
 /**
  * The output stream given to Ink. It always reports a size: a serial line reports 0×0, and Ink would then spawn
@@ -31,11 +31,11 @@ export class TerminalOutput extends Writable {
   }
 
   get columns(): number {
-    return this.#fixed.columns ?? orUsual(this.#stream.columns, usualSize.columns);
+    return this.#fixed.columns ?? orDefault(this.#stream.columns, defaultSize.columns);
   }
 
   get rows(): number {
-    return this.#fixed.rows ?? orUsual(this.#stream.rows, usualSize.rows);
+    return this.#fixed.rows ?? orDefault(this.#stream.rows, defaultSize.rows);
   }
 
   /**
@@ -60,4 +60,4 @@ export class TerminalOutput extends Writable {
   }
 }
 
-const orUsual = (size: number | undefined, usual: number): number => (size === undefined || size < 1 ? usual : size);
+const orDefault = (size: number | undefined, usual: number): number => (size === undefined || size < 1 ? usual : size);

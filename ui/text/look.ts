@@ -1,5 +1,5 @@
 /** A terminal's capabilities. */
-export interface Look {
+export interface TerminalStyle {
   readonly isUtf8: boolean;
   readonly hasColour: boolean;
 }

@@ -1,5 +1,5 @@
 import { fitText, lengthOf } from './fit-text.ts';
-import type { Look } from './look.ts';
+import type { TerminalStyle } from './look.ts';
 import { printable } from './printable.ts';
 
 const gap = '   ';
@@ -11,7 +11,7 @@ const gap = '   ';
 export function renderTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],
-  look: Pick<Look, 'isUtf8'>,
+  look: Pick<TerminalStyle, 'isUtf8'>,
 ): string[] {
   const cells = [head, ...rows].map((row) => row.map((cell) => printable(cell, look)));
   const widths = head.map((_, column) =>

@@ -1,12 +1,12 @@
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import type { Budget } from './budget.ts';
-import { judgeMoves } from './judge-moves.ts';
+import type { PodDisruptionBudget } from './budget.ts';
+import { evictionWarnings } from './judge-moves.ts';
 import type { Pod } from './pod.ts';
 
 /** Warns, before the confirmation prompt, about pods whose eviction from these machines will be disruptive. */
-export async function announceMoves(
+export async function warnOfEvictions(
   { cluster, options: { emit, stop } }: Pick<OpenRack, 'cluster' | 'options'>,
   machines: readonly MachineSpec[],
 ): Promise<void> {
@@ -16,11 +16,11 @@ export async function announceMoves(
       client.list(apiVersion, kind, undefined, stop) as Promise<readonly Kind[]>;
     const [pods, budgets, volumes] = await Promise.all([
       list<Pod>('v1', 'Pod'),
-      list<Budget>('policy/v1', 'PodDisruptionBudget'),
+      list<PodDisruptionBudget>('policy/v1', 'PodDisruptionBudget'),
       list<KubeObject>('v1', 'PersistentVolume'),
     ]);
     return { pods, budgets, volumes };
   });
   const names = machines.map(({ name }) => name);
-  for (const reason of judgeMoves(workloads, names)) emit({ type: 'plan.doubted', reason });
+  for (const reason of evictionWarnings(workloads, names)) emit({ type: 'plan.doubted', reason });
 }

@@ -3,10 +3,10 @@ import { defineFault, faultFrom } from '../../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { type Budget, covers, describeHold, holding } from './budget.ts';
-import { mustLeave, type Pod, podName } from './pod.ts';
+import { blockingBudgets, describeBlockedEviction, type PodDisruptionBudget, selectsPod } from './budget.ts';
+import { needsEviction, type Pod, podName } from './pod.ts';
 
-const held = defineFault<{ holds: readonly string[] }>('agent/pods-held', {
+const evictionBlocked = defineFault<{ holds: readonly string[] }>('agent/pods-held', {
   kind: 'environment',
   title: ({ holds }) => holds.join('; '),
   state: () => 'The machine was not shut down. Eviction of its other pods was requested.',
@@ -25,27 +25,27 @@ const tooManyBudgets = defineFault<{ pod: string; budgets: readonly string[] }>(
  * The drain timeout. It is longer than the usual five minutes because databases need time to fail over to another
  * replica.
  */
-const patience: Millis = minutes(30);
+const drainTimeout: Millis = minutes(30);
 
 export const drainStepId = (name: string) => `drain/${name}`;
 
 /** Drains the node: evicts its pods and waits until their volumes are detached. DaemonSet pods and static pods stay. */
 export function drainNode(name: string, kube: UseKube, after: readonly string[]): Step {
   const podsOn = async (client: KubeClient, signal: AbortSignal) =>
-    ((await client.podsOn(name, signal)) as readonly Pod[]).filter((pod) => mustLeave(pod, name));
+    ((await client.podsOn(name, signal)) as readonly Pod[]).filter((pod) => needsEviction(pod, name));
   const budgetsOf = async (client: KubeClient, signal: AbortSignal) =>
-    (await client.list('policy/v1', 'PodDisruptionBudget', undefined, signal)) as readonly Budget[];
+    (await client.list('policy/v1', 'PodDisruptionBudget', undefined, signal)) as readonly PodDisruptionBudget[];
   /**
    * The state in which evictions were last refused. Retrying before it changes gives the same answer and adds a journal
    * record each time.
    */
-  let refusal: string | undefined;
+  let refusedState: string | undefined;
   return {
     id: drainStepId(name),
     title: `Drain ${name}`,
     machine: name,
     after,
-    timeout: patience,
+    timeout: drainTimeout,
     check: (_past, signal) =>
       kube(async (client) => {
         const pods = await podsOn(client, signal);
@@ -53,19 +53,20 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
           const volumes = await volumesInUse(client, name, signal);
           return volumes.length === 0 ? done : blocked(`waiting for ${volumes.join(', ')} to be detached`);
         }
-        const staying = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
-        if (staying.length === 0) return blocked(`waiting for ${pods.map(podName).join(', ')} to terminate`);
-        if (refusal !== undefined) {
+        const remaining = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
+        if (remaining.length === 0) return blocked(`waiting for ${pods.map(podName).join(', ')} to terminate`);
+        if (refusedState !== undefined) {
           const budgets = await budgetsOf(client, signal);
-          if (standOf(staying, budgets) === refusal) return blocked(holdsOf(staying, budgets).join('; '));
+          if (evictionStateKey(remaining, budgets) === refusedState)
+            return blocked(describeBlockedEvictions(remaining, budgets).join('; '));
         }
-        return todo(`pods to evict: ${staying.map(podName).join(', ')}`);
+        return todo(`pods to evict: ${remaining.map(podName).join(', ')}`);
       }),
     apply: (_found, signal) =>
       kube(async (client) => {
         // Evict sequentially, because the evictions count against the same PodDisruptionBudgets. A blocked pod must not
         // delay the others.
-        refusal = undefined;
+        refusedState = undefined;
         const refused: { readonly pod: Pod; readonly why: unknown }[] = [];
         for (const pod of await podsOn(client, signal)) {
           const { metadata } = pod;
@@ -77,23 +78,24 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
         if (first === undefined) return;
         const budgets = await budgetsOf(client, signal);
         for (const { pod } of refused) {
-          const several = budgets.filter((budget) => covers(budget, pod)).map(podName);
+          const several = budgets.filter((budget) => selectsPod(budget, pod)).map(podName);
           if (several.length > 1) throw tooManyBudgets({ pod: podName(pod), budgets: several });
         }
         const pods = refused.map(({ pod }) => pod);
-        if (pods.every((pod) => holding(budgets, pod).length > 0)) refusal = standOf(pods, budgets);
-        const holds = holdsOf(pods, budgets);
-        throw holds.length === 0 ? faultFrom(first.why) : held({ holds }, { cause: first.why });
+        if (pods.every((pod) => blockingBudgets(budgets, pod).length > 0))
+          refusedState = evictionStateKey(pods, budgets);
+        const holds = describeBlockedEvictions(pods, budgets);
+        throw holds.length === 0 ? faultFrom(first.why) : evictionBlocked({ holds }, { cause: first.why });
       }),
   };
 }
 
-const holdsOf = (pods: readonly Pod[], budgets: readonly Budget[]): readonly string[] =>
-  pods.flatMap((pod) => holding(budgets, pod).map((budget) => describeHold(budget, pod)));
+const describeBlockedEvictions = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly string[] =>
+  pods.flatMap((pod) => blockingBudgets(budgets, pod).map((budget) => describeBlockedEviction(budget, pod)));
 
 /** Serializes everything that the API server uses to decide on the eviction of these pods. */
-const standOf = (pods: readonly Pod[], budgets: readonly Budget[]): string =>
-  JSON.stringify(pods.map((pod) => [pod, budgets.filter((budget) => covers(budget, pod))]));
+const evictionStateKey = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): string =>
+  JSON.stringify(pods.map((pod) => [pod, budgets.filter((budget) => selectsPod(budget, pod))]));
 
 /**
  * Lists the volumes that are still attached to the node although their pods have left. Volumes of remaining (DaemonSet)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Budget } from './budget.ts';
-import { judgeMoves } from './judge-moves.ts';
+import type { PodDisruptionBudget } from './budget.ts';
+import { evictionWarnings } from './judge-moves.ts';
 import type { Pod } from './pod.ts';
 
 const pod = (
@@ -41,7 +41,7 @@ it('lists the pods that a drain disrupts, most severe first, and omits the other
       metadata: { name: 'db', namespace: 'shop' },
       spec: { selector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['db'] }] } },
       status: { disruptionsAllowed: 0 },
-    } satisfies Budget,
+    } satisfies PodDisruptionBudget,
   ];
   const volumes = [
     {
@@ -51,7 +51,7 @@ it('lists the pods that a drain disrupts, most severe first, and omits the other
       spec: { local: {}, claimRef: { namespace: 'shop', name: 'data' } },
     },
   ];
-  const said = judgeMoves({ pods, budgets, volumes }, ['w-1']);
+  const said = evictionWarnings({ pods, budgets, volumes }, ['w-1']);
   expect(said.map((line) => line.replace(/^.*: /, ''))).toEqual([
     'shop/shell.',
     'shop/disk-1.',
@@ -59,5 +59,5 @@ it('lists the pods that a drain disrupts, most severe first, and omits the other
     'shop/mail.',
     'shop/cache-1.',
   ]);
-  expect(judgeMoves({ pods, budgets, volumes }, ['w-3'])).toEqual([]);
+  expect(evictionWarnings({ pods, budgets, volumes }, ['w-3'])).toEqual([]);
 });

@@ -1,34 +1,35 @@
 import { dig, digText, type KubeObject } from '../../../cluster/index.ts';
-import { type Budget, holding } from './budget.ts';
-import { mustLeave, ownersOf, type Pod, podName } from './pod.ts';
+import { blockingBudgets, type PodDisruptionBudget } from './budget.ts';
+import { needsEviction, ownersOf, type Pod, podName } from './pod.ts';
 
 export interface Workloads {
   readonly pods: readonly Pod[];
-  readonly budgets: readonly Budget[];
+  readonly budgets: readonly PodDisruptionBudget[];
   readonly volumes: readonly KubeObject[];
 }
 
 /** Describes how draining these nodes disrupts workloads, one sentence per kind of disruption, most severe first. */
-export function judgeMoves({ pods, budgets, volumes }: Workloads, nodes: readonly string[]): readonly string[] {
+export function evictionWarnings({ pods, budgets, volumes }: Workloads, nodes: readonly string[]): readonly string[] {
   const podsOn = Map.groupBy(pods, ({ spec }) => spec?.nodeName);
-  const moving = nodes.flatMap((node) => (podsOn.get(node) ?? []).filter((pod) => mustLeave(pod, node)));
+  const moving = nodes.flatMap((node) => (podsOn.get(node) ?? []).filter((pod) => needsEviction(pod, node)));
   const replicas = Map.groupBy(pods, (pod) => ownersOf(pod)[0]?.uid);
   const isOwnerless = (pod: Pod) => ownersOf(pod).length === 0;
-  const isBound = (pod: Pod) => claimsOf(pod).some((claim) => volumes.some((one) => isLocal(one) && isOf(one, claim)));
-  const isOnly = (pod: Pod) => {
+  const usesLocalVolume = (pod: Pod) =>
+    claimsOf(pod).some((claim) => volumes.some((one) => isLocal(one) && isBoundTo(one, claim)));
+  const isSingleReplica = (pod: Pod) => {
     const uid = ownersOf(pod)[0]?.uid;
     return uid !== undefined && replicas.get(uid)?.length === 1;
   };
-  const keepsHere = (pod: Pod) => pod.spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) ?? false;
+  const usesEmptyDir = (pod: Pod) => pod.spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) ?? false;
   const rows: readonly (readonly [fits: (pod: Pod) => boolean, says: string])[] = [
     [isOwnerless, 'have no controller and will be deleted permanently'],
-    [isBound, 'use a local volume and are unavailable while their node is down'],
+    [usesLocalVolume, 'use a local volume and are unavailable while their node is down'],
     [
-      (pod) => holding(budgets, pod).length > 0,
+      (pod) => blockingBudgets(budgets, pod).length > 0,
       'are currently blocked by a PodDisruptionBudget, which delays the drain',
     ],
-    [isOnly, 'have a single replica and are unavailable while they are rescheduled'],
-    [keepsHere, 'will lose their emptyDir data'],
+    [isSingleReplica, 'have a single replica and are unavailable while they are rescheduled'],
+    [usesEmptyDir, 'will lose their emptyDir data'],
   ];
   return rows.flatMap(([fits, says]) => {
     const some = moving.filter(fits).map(podName);
@@ -44,10 +45,12 @@ const claimsOf = (pod: Pod): readonly string[] =>
 const isLocal = (volume: KubeObject): boolean =>
   dig(volume, 'spec', 'local') !== undefined || dig(volume, 'spec', 'hostPath') !== undefined;
 
-const isOf = (volume: KubeObject, claim: string): boolean =>
+const isBoundTo = (volume: KubeObject, claim: string): boolean =>
   `${digText(volume, 'spec', 'claimRef', 'namespace') ?? ''}/${digText(volume, 'spec', 'claimRef', 'name') ?? ''}` ===
   claim;
 
-const shown = 5;
+const maxListed = 5;
 const listOf = (names: readonly string[]) =>
-  names.length <= shown ? names.join(', ') : `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
+  names.length <= maxListed
+    ? names.join(', ')
+    : `${names.slice(0, maxListed).join(', ')} and ${names.length - maxListed} more`;

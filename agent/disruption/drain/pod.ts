@@ -27,7 +27,7 @@ export const ownersOf = ({ metadata }: KubeObject): readonly Owner[] =>
 export const podName = ({ metadata }: KubeObject): string => `${metadata.namespace ?? 'default'}/${metadata.name}`;
 
 /** Whether `kubectl drain` would evict the pod: DaemonSet pods, static pods and finished pods are skipped. */
-export function mustLeave(pod: Pod, node: string): boolean {
+export function needsEviction(pod: Pod, node: string): boolean {
   if (pod.spec?.nodeName !== node || ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')) return false;
   const isMirror = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   return !isMirror && !ownersOf(pod).some(({ kind }) => kind === 'DaemonSet' || kind === 'Node');

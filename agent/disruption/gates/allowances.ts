@@ -1,5 +1,5 @@
 /** Disruptions that the operator has accepted, each with a reason that is recorded in the journal. */
-export interface Allowances {
+export interface DisruptionPolicy {
   /**
    * `--offline-volumes`: the reason for accepting that volumes whose only replica is on a machine are offline while it
    * is down.
@@ -10,4 +10,4 @@ export interface Allowances {
 }
 
 /** The policy when neither `--offline-volumes` nor `--outage` is given. */
-export const noAllowances: Allowances = { offlineBecause: undefined, outageBecause: undefined };
+export const strictDisruptionPolicy: DisruptionPolicy = { offlineBecause: undefined, outageBecause: undefined };

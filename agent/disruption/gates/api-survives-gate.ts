@@ -2,7 +2,7 @@ import { faultFrom } from '../../../core/fault.ts';
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import { readVitals } from '../../../talos/index.ts';
+import { readTalosNodeHealth } from '../../../talos/index.ts';
 
 interface ApiDeps {
   readonly spec: Pick<RackSpec, 'machines'>;
@@ -14,11 +14,11 @@ interface ApiDeps {
  * member, while its API server is crashing. Returns no gate for a worker, or for the only control plane, whose outage
  * `etcd-majority` handles.
  */
-export function apiSurvivesGates({ name, role }: MachineSpec, { spec, cluster }: ApiDeps): readonly Gate[] {
+export function apiAvailabilityGates({ name, role }: MachineSpec, { spec, cluster }: ApiDeps): readonly Gate[] {
   const others = role === 'worker' ? [] : spec.machines.filter((one) => one.role === role && one.name !== name);
   const problemOf = (entry: MachineSpec, signal: AbortSignal) =>
     cluster
-      .talos(entry, (client) => readVitals(client, { signal }))
+      .talos(entry, (client) => readTalosNodeHealth(client, { signal }))
       .then(({ staticPods }) => {
         const server = staticPods.find((pod) => pod.name === 'kube-system/kube-apiserver');
         return server === undefined ? 'has no kube-apiserver pod' : server.problem;

@@ -1,8 +1,8 @@
 import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
-import { type BootEntries, isOtherNext } from '../../../talos/index.ts';
+import { type BootEntries, nextBootEntryDiffers } from '../../../talos/index.ts';
 
-const brokenDefault = defineFault<{ name: string; booted: string; next: string }>('agent/other-system-next', {
+const wrongDefaultEntry = defineFault<{ name: string; booted: string; next: string }>('agent/other-system-next', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, booted, next }) => `${name} booted ${booted}, but its default boot entry is ${next}`,
@@ -12,7 +12,7 @@ const brokenDefault = defineFault<{ name: string; booted: string; next: string }
     `Another image was written and never booted, or the machine fell back. Make the running version the default with rackwright rollback ${name}, then run the same command again.`,
 });
 
-interface Found {
+interface BootState {
   readonly entries: BootEntries;
   /** This upgrade wrote the other image, which has not been booted yet. */
   readonly isWritten: boolean;
@@ -22,14 +22,14 @@ interface Found {
  * Requires the default boot entry to be the running one, unless this upgrade has just written the other image. Talos'
  * own fallback is too weak to rely on.
  */
-export const bootEntryGate = (name: string): Gate<Found> => ({
+export const bootEntryGate = (name: string): Gate<BootState> => ({
   id: 'boot-entry',
   title: 'The default boot entry is the running Talos version',
   hint: 'Talos drops the fallback entry once the machine is ready. Run rackwright describe machine to see what it is waiting for.',
   isFinal: true,
   async check({ entries, isWritten }) {
     const { booted = '', next = '', fallback } = entries;
-    if (!isWritten && isOtherNext(entries)) return stop(brokenDefault({ name, booted, next }));
+    if (!isWritten && nextBootEntryDiffers(entries)) return stop(wrongDefaultEntry({ name, booted, next }));
     if (!isWritten && fallback !== undefined)
       return wait(`the previous upgrade is not complete: ${fallback} is still the fallback entry`);
     return pass;

@@ -12,7 +12,7 @@ export const drbdDevices = ({ disks }: TalosObservation): readonly string[] => [
 ];
 
 /** Returns the path of an unprobed disk that DRBD could be using, if the machine's image may include DRBD. */
-export const unreadForDrbd = ({ disks, image }: TalosObservation): string | undefined =>
+export const unprobedDrbdCandidate = ({ disks, image }: TalosObservation): string | undefined =>
   image !== undefined && !image.extensions.includes('drbd')
     ? undefined
     : disks.find(({ isUnprobed, transport }) => isUnprobed && transport !== undefined)?.path;

@@ -15,9 +15,9 @@ const etcdUnhealthy = defineFault<{ problems: readonly string[]; what: string }>
 /**
  * How long problems are tolerated before the gate stops, so that a reboot or a leader election does not fail the run.
  */
-const patience: Millis = seconds(60);
+const unhealthyTimeout: Millis = seconds(60);
 
-export interface EtcdHealth {
+export interface EtcdHealthGateOptions {
   /** The operation that the gate protects, named in the fault. */
   readonly what: string;
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
@@ -28,7 +28,7 @@ export interface EtcdHealth {
  * Requires all etcd members to be reachable, agree on the membership, have a leader and vote. After the timeout it
  * stops and lists every problem.
  */
-export function etcdHealthGate({ what, ask, clock }: EtcdHealth): Gate {
+export function etcdHealthGate({ what, ask, clock }: EtcdHealthGateOptions): Gate {
   let unhealthySince: Millis | undefined;
   return {
     id: 'etcd-health',
@@ -41,8 +41,8 @@ export function etcdHealthGate({ what, ask, clock }: EtcdHealth): Gate {
         return pass;
       }
       unhealthySince ??= clock.monotonic();
-      const isLong = clock.monotonic() - unhealthySince >= patience;
-      return isLong ? stop(etcdUnhealthy({ problems, what })) : wait(problems.join('; '));
+      const isTimedOut = clock.monotonic() - unhealthySince >= unhealthyTimeout;
+      return isTimedOut ? stop(etcdUnhealthy({ problems, what })) : wait(problems.join('; '));
     },
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { etcdMajorityGate, reasonNotToStop } from './etcd-majority-gate.ts';
+import { etcdQuorumGate, quorumBlocker } from './etcd-majority-gate.ts';
 
 const cluster = (...health: readonly boolean[]) => ({
   members: health.map((isHealthy, at) => ({
@@ -13,7 +13,7 @@ const cluster = (...health: readonly boolean[]) => ({
   doubts: [],
 });
 
-describe('reasonNotToStop', () => {
+describe('quorumBlocker', () => {
   it.each([
     ['one of three', [true, true, true], undefined],
     ['one of five', [true, true, true, true, true], undefined],
@@ -22,7 +22,7 @@ describe('reasonNotToStop', () => {
     ['one of three while another is unhealthy', [true, false, true], /cp-2 is not healthy, and quorum requires 2 of 3/],
     ['one of five while another is unhealthy', [true, false, true, true, true], /cp-2 knows no leader/],
   ])('of %s', (_what, health, reason) => {
-    const refusal = reasonNotToStop(cluster(...health), 'cp-1');
+    const refusal = quorumBlocker(cluster(...health), 'cp-1');
     if (reason === undefined) expect(refusal).toBeUndefined();
     else expect(refusal?.reason).toMatch(reason);
   });
@@ -30,17 +30,17 @@ describe('reasonNotToStop', () => {
   it('reports a learner or an unreachable etcd as transient', () => {
     const joining = cluster(true, true, true);
     const learner = { ...joining.members[2]!, isLearner: true };
-    expect(reasonNotToStop({ ...joining, members: [...joining.members.slice(0, 2), learner] }, 'cp-1')).toEqual({
+    expect(quorumBlocker({ ...joining, members: [...joining.members.slice(0, 2), learner] }, 'cp-1')).toEqual({
       reason: 'cp-3 is still joining etcd',
       isTransient: true,
     });
-    expect(reasonNotToStop({ members: [], problems: ['cp-1 is silent'], doubts: [] }, 'cp-1')?.isTransient).toBe(true);
+    expect(quorumBlocker({ members: [], problems: ['cp-1 is silent'], doubts: [] }, 'cp-1')?.isTransient).toBe(true);
   });
 });
 
-describe('etcdMajorityGate', () => {
+describe('etcdQuorumGate', () => {
   const ask = (health: readonly boolean[], outageBecause: string | undefined) =>
-    etcdMajorityGate({ name: 'cp-1', askEtcd: async () => cluster(...health), outageBecause }).check(
+    etcdQuorumGate({ name: 'cp-1', askEtcd: async () => cluster(...health), outageBecause }).check(
       undefined,
       new AbortController().signal,
     );

@@ -2,9 +2,9 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
 import { plural } from '../../../core/values/plural.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
-import type { Allowances } from './allowances.ts';
+import type { DisruptionPolicy } from './allowances.ts';
 
-const wouldStop = defineFault<{ name: string; reason: string }>('agent/etcd-would-stop', {
+const wouldLoseQuorum = defineFault<{ name: string; reason: string }>('agent/etcd-would-stop', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reason }) => `${name} cannot be shut down now: ${reason}`,
@@ -27,7 +27,7 @@ export const onlyControlPlane = defineFault<{ name: string }>('agent/only-contro
  * quorum, and no member may report a problem. `isTransient` means that waiting may help. The upgrade API of Talos 1.13
  * and later does not check quorum itself.
  */
-export function reasonNotToStop(
+export function quorumBlocker(
   { members, problems }: EtcdCluster,
   name: string,
 ): { readonly reason: string; readonly isTransient: boolean } | undefined {
@@ -35,30 +35,30 @@ export function reasonNotToStop(
     return { reason: `the etcd member list is unavailable: ${problems.join('; ')}`, isTransient: true };
   const learner = members.find(({ isLearner }) => isLearner);
   if (learner !== undefined) return { reason: `${learner.hostname} is still joining etcd`, isTransient: true };
-  const majority = Math.floor(members.length / 2) + 1;
+  const quorum = Math.floor(members.length / 2) + 1;
   const others = members.filter(({ hostname, isHealthy }) => hostname !== name && isHealthy).length;
-  if (others >= majority) {
+  if (others >= quorum) {
     const [problem] = problems;
     return problem === undefined ? undefined : { reason: problem, isTransient: true };
   }
-  const ill = members
+  const unhealthy = members
     .filter(({ hostname, isHealthy }) => hostname !== name && !isHealthy)
     .map(({ hostname }) => hostname);
-  if (ill.length === 0) {
+  if (unhealthy.length === 0) {
     return {
       reason: `etcd has ${plural(members.length, 'member')} and would lose quorum without this one`,
       isTransient: false,
     };
   }
   const [problem = 'no status reported'] = problems;
-  const areIll = `${ill.join(', ')} ${ill.length === 1 ? 'is' : 'are'} not healthy`;
+  const unhealthyText = `${unhealthy.join(', ')} ${unhealthy.length === 1 ? 'is' : 'are'} not healthy`;
   return {
-    reason: `${areIll}, and quorum requires ${majority} of ${members.length} members: ${problem}`,
+    reason: `${unhealthyText}, and quorum requires ${quorum} of ${members.length} members: ${problem}`,
     isTransient: true,
   };
 }
 
-export interface EtcdMajority extends Pick<Allowances, 'outageBecause'> {
+export interface EtcdQuorumGateOptions extends Pick<DisruptionPolicy, 'outageBecause'> {
   readonly name: string;
   readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
 }
@@ -67,24 +67,24 @@ export interface EtcdMajority extends Pick<Allowances, 'outageBecause'> {
  * Requires etcd to keep quorum while this control plane is down. It cannot be overridden, with one exception: a
  * single-member etcd cannot diverge from another member, so it may stop if the operator gives a reason with `--outage`.
  */
-export const etcdMajorityGate = ({ name, askEtcd, outageBecause }: EtcdMajority): Gate => ({
+export const etcdQuorumGate = ({ name, askEtcd, outageBecause }: EtcdQuorumGateOptions): Gate => ({
   id: 'etcd-majority',
   title: 'etcd keeps quorum while a control plane is down',
   hint: 'Run rackwright recover to diagnose and repair the member.',
   isFinal: true,
   async check(_found, signal) {
     const cluster = await askEtcd(signal);
-    const refusal = reasonNotToStop(cluster, name);
-    if (refusal === undefined) return pass;
-    if (isAlone(cluster, name)) {
+    const blocker = quorumBlocker(cluster, name);
+    if (blocker === undefined) return pass;
+    if (isOnlyMember(cluster, name)) {
       const [problem] = cluster.problems;
       if (problem !== undefined) return wait(problem);
       if (outageBecause === undefined) return stop(onlyControlPlane({ name }));
-      return { kind: 'pass', overridden: [{ check: 'etcd-majority', says: refusal.reason, reason: outageBecause }] };
+      return { kind: 'pass', overridden: [{ check: 'etcd-majority', says: blocker.reason, reason: outageBecause }] };
     }
-    return refusal.isTransient ? wait(refusal.reason) : stop(wouldStop({ name, reason: refusal.reason }));
+    return blocker.isTransient ? wait(blocker.reason) : stop(wouldLoseQuorum({ name, reason: blocker.reason }));
   },
 });
 
-const isAlone = ({ members }: EtcdCluster, name: string): boolean =>
+const isOnlyMember = ({ members }: EtcdCluster, name: string): boolean =>
   members.length === 1 && members.every(({ hostname, isLearner }) => hostname === name && !isLearner);

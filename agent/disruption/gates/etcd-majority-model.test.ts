@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
-import { reasonNotToStop } from './etcd-majority-gate.ts';
+import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
+import { quorumBlocker } from './etcd-majority-gate.ts';
 
 /** The states of an etcd member. A `full` member votes and raises an alarm. */
 const states = ['well', 'stopped', 'learner', 'full'] as const;
@@ -24,7 +24,7 @@ const entryOf = (at: number) =>
 
 /** The Talos API responses for the members of such a cluster. */
 const answering =
-  (members: readonly State[]): AskTalos =>
+  (members: readonly State[]): UseEtcdClient =>
   async ({ name }, use) => {
     const self = members.findIndex((_, at) => entryOf(at).name === name);
     if (members[self] === 'stopped') throw new Error(`${name} did not answer`);
@@ -56,10 +56,10 @@ describe('an etcd member may stop', () => {
       const { signal } = new AbortController();
       const entries = Array.from({ length: count }, (_, at) => entryOf(at));
       for (const members of clustersOf(count)) {
-        const cluster = await askEtcdCluster(entries, answering(members), signal);
+        const cluster = await queryEtcdCluster(entries, answering(members), signal);
         const areWell = members.every((state) => state === 'well');
         for (const [gone, { name }] of entries.entries()) {
-          const refusal = reasonNotToStop(cluster, name);
+          const refusal = quorumBlocker(cluster, name);
           const told = `${name} of ${members.join(', ')}: ${refusal?.reason}`;
           expect(refusal === undefined, told).toBe(areWell && electsLeader(members, gone));
           // A refusal is transient exactly when waiting can help.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { noMemberGate } from './no-member-gate.ts';
+import { notEtcdMemberGate } from './no-member-gate.ts';
 
 it.each([
   ['pass', ['cp-1', 'cp-3'], []],
@@ -8,6 +8,6 @@ it.each([
   ['wait', [], []],
 ])('returns %s for wiping cp-2 when etcd has the members %j and the problems %j', async (kind, names, problems) => {
   const members = names.map((hostname) => ({ id: 1n, hostname, isLearner: false, isHealthy: true, isTold: true }));
-  const gate = noMemberGate('cp-2', async () => ({ members, problems, doubts: [] }));
+  const gate = notEtcdMemberGate('cp-2', async () => ({ members, problems, doubts: [] }));
   expect(await gate.check(undefined, new AbortController().signal)).toMatchObject({ kind });
 });

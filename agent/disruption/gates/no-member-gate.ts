@@ -2,7 +2,7 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 
 /** Requires etcd to be healthy without this machine as a member, so that its etcd data can be wiped safely. */
-export const noMemberGate = (name: string, askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>): Gate => ({
+export const notEtcdMemberGate = (name: string, askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>): Gate => ({
   id: 'no-member',
   title: 'etcd is healthy, and the machine to be wiped is not a member',
   isFinal: true,

@@ -1,6 +1,6 @@
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { reasonToStay } from './workloads/neighbours-gate.ts';
+import { describeNotReadyNodes } from './workloads/neighbours-gate.ts';
 
 /** Requires all other control planes to be Ready. Unlike the gate for other nodes, it cannot be overridden. */
 export const oneControlPlaneGate = (name: string, controlPlanes: readonly string[], kube: UseKube): Gate => ({
@@ -11,7 +11,7 @@ export const oneControlPlaneGate = (name: string, controlPlanes: readonly string
   check: (_found, signal) =>
     kube(async (client) => {
       const nodes = await client.list('v1', 'Node', undefined, signal);
-      const reason = reasonToStay(
+      const reason = describeNotReadyNodes(
         nodes.filter(({ metadata }) => controlPlanes.includes(metadata.name)),
         [name],
       );

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { StorageReading } from '../../../cluster/index.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { drbdReading, linstorReading } from '../../../test/recorded/recorded-storage.ts';
-import { judgeGoingDown } from './judge-going-down.ts';
+import { evaluateNodeDowntime } from './judge-going-down.ts';
 
 const forLong = (reading: StorageReading, node: string) =>
-  judgeGoingDown(
+  evaluateNodeDowntime(
     [0, 25].map((at) => ({ at: seconds(at), reading })),
     node,
   );
@@ -13,7 +13,7 @@ const forLong = (reading: StorageReading, node: string) =>
 const isFree = { kind: 'free', offline: [] };
 const healthy = linstorReading('view-resources-2-plus-tiebreaker');
 
-describe('judgeGoingDown', () => {
+describe('evaluateNodeDowntime', () => {
   it.each(['n1', 'n2', 'n3'])('allows %s to go down in a healthy recording of LINSTOR and DRBD', (node) => {
     expect(forLong(healthy, node)).toEqual(isFree);
     for (const number of ['04', '08', '10', '16']) expect(forLong(drbdReading(number), node)).toEqual(isFree);
@@ -72,11 +72,11 @@ describe('judgeGoingDown', () => {
 
   it('samples for 25 s and blocks if any sample shows a problem', () => {
     const [bad, at] = [linstorReading('view-resources-disconnected'), seconds];
-    expect(judgeGoingDown([], 'n1').kind).toBe('look-on');
+    expect(evaluateNodeDowntime([], 'n1').kind).toBe('look-on');
     const early = [0, 24].map((when) => ({ at: at(when), reading: healthy }));
-    expect(judgeGoingDown(early, 'n1').kind).toBe('look-on');
+    expect(evaluateNodeDowntime(early, 'n1').kind).toBe('look-on');
     const flapping = [healthy, bad, healthy].map((reading, index) => ({ at: at(index * 15), reading }));
-    expect(judgeGoingDown(flapping, 'n1').kind).toBe('held');
+    expect(evaluateNodeDowntime(flapping, 'n1').kind).toBe('held');
   });
 
   it('lists volumes that go offline with the node: single replica or lost quorum', () => {

@@ -1,15 +1,15 @@
 import type { Replica, StorageReading } from '../../../cluster/index.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
-import { nodeTroubles, resourceTroubles } from './resource-troubles.ts';
+import { drbdResourceProblems, linstorNodeProblems } from './resource-troubles.ts';
 
 /** One storage reading and the time at which it was taken. */
-export interface Look {
+export interface StorageSample {
   readonly at: Millis;
   readonly reading: StorageReading;
 }
 
-export type GoingDown =
-  /** All samples are healthy, but they do not cover `cutShowsWithin` yet. */
+export type NodeDowntimeVerdict =
+  /** All samples are healthy, but they do not cover `disconnectDetectionTime` yet. */
   | { readonly kind: 'look-on' }
   | { readonly kind: 'held'; readonly reason: string }
   /**
@@ -22,33 +22,34 @@ export type GoingDown =
  * How long a lost connection can go unnoticed. DRBD pings every 10 s, and a peer was still reported as Connected 12 s
  * after its cable was cut.
  */
-export const cutShowsWithin: Millis = seconds(25);
+export const disconnectDetectionTime: Millis = seconds(25);
 
 /** Decides whether a node may go down, from samples in time order. One sample with a problem blocks it. */
-export function judgeGoingDown(looks: readonly Look[], node: string): GoingDown {
-  for (const { reading } of looks) {
-    const reason = reasonToStay(reading, node);
+export function evaluateNodeDowntime(samples: readonly StorageSample[], node: string): NodeDowntimeVerdict {
+  for (const { reading } of samples) {
+    const reason = downtimeBlocker(reading, node);
     if (reason !== undefined) return { kind: 'held', reason };
   }
-  const [first, last] = [looks[0], looks.at(-1)];
-  if (first === undefined || last === undefined || last.at - first.at < cutShowsWithin) return { kind: 'look-on' };
-  return { kind: 'free', offline: offlineWithout(last.reading, node) };
+  const [first, last] = [samples[0], samples.at(-1)];
+  if (first === undefined || last === undefined || last.at - first.at < disconnectDetectionTime)
+    return { kind: 'look-on' };
+  return { kind: 'free', offline: volumesOfflineWithout(last.reading, node) };
 }
 
-function reasonToStay(reading: StorageReading, node: string): string | undefined {
-  const [trouble] = nodeTroubles(node, reading.nodes);
-  if (trouble !== undefined) return trouble;
+function downtimeBlocker(reading: StorageReading, node: string): string | undefined {
+  const [problem] = linstorNodeProblems(node, reading.nodes);
+  if (problem !== undefined) return problem;
   for (const [resource, replicas] of resourcesOn(reading, node)) {
-    const [why] = resourceTroubles(replicas, reading.nodes);
+    const [why] = drbdResourceProblems(replicas, reading.nodes);
     if (why !== undefined) return `volume ${resource}: ${why}`;
   }
   return undefined;
 }
 
-const offlineWithout = (reading: StorageReading, node: string): readonly string[] =>
+const volumesOfflineWithout = (reading: StorageReading, node: string): readonly string[] =>
   resourcesOn(reading, node).flatMap(([resource, replicas]) => {
-    const copies = replicas.filter(({ isDiskless }) => !isDiskless);
-    const left = copies.filter((replica) => replica.node !== node);
+    const diskful = replicas.filter(({ isDiskless }) => !isDiskless);
+    const left = diskful.filter((replica) => replica.node !== node);
     if (left.length === 0) return [`${resource} has its only replica on this node`];
     return hasQuorum(replicas, node) ? [] : [`${resource} loses quorum without this node and has no tie-breaker`];
   });
@@ -60,8 +61,8 @@ function hasQuorum(replicas: readonly Replica[], gone: string): boolean {
     const left = all.filter(({ node }) => node !== gone).length;
     return Math.sign(left - (all.length - left));
   };
-  const copies = count(false);
-  return copies > 0 || (copies === 0 && count(true) > 0);
+  const diskful = count(false);
+  return diskful > 0 || (diskful === 0 && count(true) > 0);
 }
 
 /** Lists each resource that has a replica on the node, with all of its replicas. */

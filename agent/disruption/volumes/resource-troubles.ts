@@ -1,7 +1,7 @@
 import type { Replica, StorageNode } from '../../../cluster/index.ts';
 
 /** Flags that a diskless replica always has. Any other flag means that an operation is in progress. */
-const lasting = new Set(['DISKLESS', 'DRBD_DISKLESS', 'TIE_BREAKER']);
+const disklessFlags = new Set(['DISKLESS', 'DRBD_DISKLESS', 'TIE_BREAKER']);
 
 /** One reason why a DRBD resource is not healthy. */
 export interface ResourceFinding {
@@ -20,22 +20,22 @@ export function resourceFindings(
 ): readonly ResourceFinding[] {
   const numbers = [...new Set(replicas.flatMap(({ volumes }) => volumes.map(({ number }) => number)))];
   const messages = [
-    ...replicas.flatMap(({ node }) => nodeTroubles(node, nodes)),
+    ...replicas.flatMap(({ node }) => linstorNodeProblems(node, nodes)),
     ...replicas.flatMap(({ node, flags }) =>
-      flags.filter((flag) => !lasting.has(flag)).map((flag) => `the replica on ${node} has the flag ${flag}`),
+      flags.filter((flag) => !disklessFlags.has(flag)).map((flag) => `the replica on ${node} has the flag ${flag}`),
     ),
-    ...replicas.flatMap((replica) => diskTroubles(replica, numbers)),
+    ...replicas.flatMap((replica) => diskStateProblems(replica, numbers)),
   ];
   return [
     ...messages.map((message) => ({ message })),
     ...replicas.flatMap((replica) =>
-      replicas.filter((peer) => peer !== replica).flatMap((peer) => linkTroubles(replica, peer, numbers)),
+      replicas.filter((peer) => peer !== replica).flatMap((peer) => connectionFindings(replica, peer, numbers)),
     ),
   ];
 }
 
 /** The messages of `resourceFindings`; empty when the resource is healthy. */
-export function resourceTroubles(
+export function drbdResourceProblems(
   replicas: readonly Replica[],
   nodes: readonly StorageNode[],
 ): readonly [string, ...string[]] | readonly [] {
@@ -44,14 +44,17 @@ export function resourceTroubles(
 }
 
 /** Lists why a LINSTOR node is not healthy. */
-export function nodeTroubles(name: string, nodes: readonly StorageNode[]): readonly string[] {
+export function linstorNodeProblems(name: string, nodes: readonly StorageNode[]): readonly string[] {
   const node = nodes.find((one) => one.name === name);
   if (node === undefined) return [`node ${name} is not registered in LINSTOR`];
   if (node.connection !== 'ONLINE') return [`LINSTOR reports node ${name} as ${node.connection}`];
   return node.flags.map((flag) => `node ${name} has the flag ${flag}`);
 }
 
-function diskTroubles({ node, hasDrbd, isDiskless, volumes }: Replica, numbers: readonly number[]): readonly string[] {
+function diskStateProblems(
+  { node, hasDrbd, isDiskless, volumes }: Replica,
+  numbers: readonly number[],
+): readonly string[] {
   if (!hasDrbd || isDiskless) return [];
   if (numbers.length === 0) return [`${node} has not reported its volumes`];
   return numbers.flatMap((number) => {
@@ -65,11 +68,11 @@ function diskTroubles({ node, hasDrbd, isDiskless, volumes }: Replica, numbers: 
  * Checks the connection to a peer as one end sees it. The disk state is not enough: a replica that was disconnected
  * long ago still reports UpToDate.
  */
-function linkTroubles(replica: Replica, peer: Replica, numbers: readonly number[]): readonly ResourceFinding[] {
+function connectionFindings(replica: Replica, peer: Replica, numbers: readonly number[]): readonly ResourceFinding[] {
   const { node, connections, volumes } = replica;
   // Two diskless replicas exchange no data, and a tie-breaker often reports nothing. In both cases the diskful
   // replicas' reports decide.
-  if (!replica.hasDrbd || (replica.isDiskless && (peer.isDiskless || isSilent(replica)))) return [];
+  if (!replica.hasDrbd || (replica.isDiskless && (peer.isDiskless || reportsNothing(replica)))) return [];
   const connection = connections[peer.node];
   if (connection === undefined) return [{ message: `${node} has not reported its connection to ${peer.node}` }];
   if (connection !== 'Connected')
@@ -90,6 +93,6 @@ function linkTroubles(replica: Replica, peer: Replica, numbers: readonly number[
   });
 }
 
-const isSilent = ({ connections, volumes }: Replica): boolean =>
+const reportsNothing = ({ connections, volumes }: Replica): boolean =>
   Object.keys(connections).length === 0 &&
   volumes.every(({ diskState, replication }) => diskState === undefined && Object.keys(replication).length === 0);

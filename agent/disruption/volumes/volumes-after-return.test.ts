@@ -10,9 +10,9 @@ import { nodeAddPlan } from '../../node/add/node-add-plan.ts';
 import { rackOnPlan } from '../../power/rack/rack-plans.ts';
 import { rebootPlan } from '../../power/reboot/run-reboot.ts';
 import { proposeInService } from '../../recover/out-of-service/propose-service.ts';
-import { settingsPlan } from '../../upgrade/config/settings-plan.ts';
+import { configPlan } from '../../upgrade/config/settings-plan.ts';
 import { defaultPolicy } from '../../upgrade/default-policy.fixture.ts';
-import { unseenReturns, volumesAfterReturn } from './volumes-after-return.ts';
+import { checkVolumesAfterReboot, pendingVolumeChecks } from './volumes-after-return.ts';
 
 const { spec, client, linstor, clock } = new StorageRack({ pools: [{ model: 'a' }] });
 linstor.volumes.make('orders', 'data', ['n2', 'n3']);
@@ -32,7 +32,7 @@ it.each<[string, () => Plan | Promise<Plan>]>([
   ['a reboot', () => rebootPlan(rack, entry)],
   [
     'a reboot for a machine config change',
-    () => settingsPlan([{ entry, differences: [], isCordoned: true }], deps as never, defaultPolicy()),
+    () => configPlan([{ entry, differences: [], isCordoned: true }], deps as never, defaultPolicy()),
   ],
   ['a return to service', async () => (await proposeInService(rack, entry, {} as never)).plan()],
   ['rack on', () => rackOnPlan({ workers: [], controlPlanes: [{ entry, power: {} as never }], kube, clock }, true)],
@@ -63,13 +63,13 @@ it.each<[RegExp, unknown, unknown]>([
 ])('waits with %s', async (reason, nodes, resources) => {
   const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
   const saying: KubeClient = { ...client, askService: async ({ path }) => answers[path] ?? [] };
-  const [step] = volumesAfterReturn('n1', { spec, kube: (use) => use(saying) }, []);
+  const [step] = checkVolumesAfterReboot('n1', { spec, kube: (use) => use(saying) }, []);
   await expect(applyStep(step!)).rejects.toThrow(reason);
 });
 
 it('checks volumes even without pools in the rack file, unless the Talos image has no DRBD', () => {
   const steps = (talos: object) =>
-    volumesAfterReturn('n1', { spec: { machines: [], talos: { version: 'v1.13.9', ...talos } }, kube }, []).length;
+    checkVolumesAfterReboot('n1', { spec: { machines: [], talos: { version: 'v1.13.9', ...talos } }, kube }, []).length;
   expect([steps({}), steps({ installer: 'registry.lab/talos' })]).toEqual([0, 1]);
 });
 
@@ -77,5 +77,5 @@ it('leaves the volume check to the next run if a run ends before it', () => {
   const entries = ['uncordon/n1', 'volumes-whole/n1', 'uncordon/n2'].map((step) => ({
     record: { type: 'step.started', step },
   }));
-  expect(unseenReturns(spec, { entries } as unknown as Journal)).toEqual(['n2']);
+  expect(pendingVolumeChecks(spec, { entries } as unknown as Journal)).toEqual(['n2']);
 });

@@ -4,7 +4,7 @@ import { done, type Plan } from '../../../core/plan/step.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { installerExtensions } from '../../../talos/index.ts';
-import { volumesWhole } from './volumes-whole.ts';
+import { waitForReplicas } from './volumes-whole.ts';
 
 type Rack = Pick<RackSpec, 'machines' | 'talos'>;
 
@@ -16,21 +16,21 @@ export const mayHaveVolumes = (spec: Rack): boolean =>
  * Checks all volumes after a machine is back, including those with no replica on it: pods evicted from it may have left
  * any volume StandAlone. Runs after the uncordon, because the LINSTOR controller may have no other node to run on.
  */
-export const volumesAfterReturn = (
+export const checkVolumesAfterReboot = (
   name: string,
   { spec, kube }: { readonly spec: Rack; readonly kube: UseKube },
   after: readonly string[],
 ): Plan =>
   mayHaveVolumes(spec)
-    ? [{ ...volumesWhole(`volumes-whole/${name}`, { kube, after, back: name }), machine: name }]
+    ? [{ ...waitForReplicas(`volumes-whole/${name}`, { kube, after, back: name }), machine: name }]
     : [];
 
 /**
- * Like `volumesAfterReturn`, for a reinstalled machine that already has replicas. A new machine skips the check,
+ * Like `checkVolumesAfterReboot`, for a reinstalled machine that already has replicas. A new machine skips the check,
  * because a degraded volume may be waiting for exactly that machine.
  */
-export const volumesAfterInstall: typeof volumesAfterReturn = (name, deps, after) =>
-  volumesAfterReturn(name, deps, after).map((step) => ({
+export const checkVolumesAfterInstall: typeof checkVolumesAfterReboot = (name, deps, after) =>
+  checkVolumesAfterReboot(name, deps, after).map((step) => ({
     ...step,
     async check(past, signal) {
       const reading = await deps.kube((client) => readStorage(client, signal));
@@ -42,7 +42,7 @@ export const volumesAfterInstall: typeof volumesAfterReturn = (name, deps, after
  * Returns the machine that was uncordoned last, unless the volume check has started since. One check covers all
  * machines.
  */
-export function unseenReturns(spec: Rack, { entries }: Pick<Journal, 'entries'>): readonly string[] {
+export function pendingVolumeChecks(spec: Rack, { entries }: Pick<Journal, 'entries'>): readonly string[] {
   if (!mayHaveVolumes(spec)) return [];
   const started = entries.flatMap(({ record }) => (record.type === 'step.started' ? [record.step.split('/')] : []));
   const seenAt = started.findLastIndex(([step]) => step === 'volumes-whole');

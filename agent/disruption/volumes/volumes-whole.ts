@@ -5,10 +5,10 @@ import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { resourceFindings } from './resource-troubles.ts';
 
-function reasonNotWhole({ nodes, replicas }: StorageReading, back: string | undefined): string | undefined {
+function replicaBlocker({ nodes, replicas }: StorageReading, back: string | undefined): string | undefined {
   if (nodes.length === 0) return 'LINSTOR reports no nodes';
-  const away = nodes.find(({ name, connection }) => name === back && connection !== 'ONLINE');
-  if (away !== undefined) return `LINSTOR reports node ${away.name} as ${away.connection}`;
+  const offline = nodes.find(({ name, connection }) => name === back && connection !== 'ONLINE');
+  if (offline !== undefined) return `LINSTOR reports node ${offline.name} as ${offline.connection}`;
   const findings = [...Map.groupBy(replicas, (one) => one.resource)].flatMap(([resource, all]) =>
     resourceFindings(all, nodes).map((finding) => ({ ...finding, message: `${resource}: ${finding.message}` })),
   );
@@ -19,12 +19,12 @@ function reasonNotWhole({ nodes, replicas }: StorageReading, back: string | unde
     : `${standAlone.message}; if this persists, stop this command and run rackwright storage repair`;
 }
 
-const wholeGate = (kube: UseKube, back: string | undefined): Gate => ({
+const replicasUpToDateGate = (kube: UseKube, back: string | undefined): Gate => ({
   id: 'volumes-whole',
   title: 'Wait until all DRBD replicas are UpToDate',
   async check(_found, signal) {
     const reading = await kube((client) => readStorage(client, signal));
-    const reason = reading && reasonNotWhole(reading, back);
+    const reason = reading && replicaBlocker(reading, back);
     return reason === undefined ? pass : wait(reason);
   },
 });
@@ -34,18 +34,18 @@ const wholeGate = (kube: UseKube, back: string | undefined): Gate => ({
  * useless if its source does not come back. The wait is a gate so that an operator can override it. `back` names a
  * machine that must be ONLINE in LINSTOR first.
  */
-export function volumesWhole(
+export function waitForReplicas(
   id: string,
   { kube, after, back }: { readonly kube: UseKube; readonly back?: string; readonly after: readonly string[] },
 ): Step {
-  let wasWhole = false;
+  let hasPassed = false;
   return {
     ...{ id, after, title: 'Wait until all DRBD replicas are UpToDate' },
     timeout: minutes(30),
-    gates: [wholeGate(kube, back)],
-    check: async () => (wasWhole ? done : todo('not checked yet')),
+    gates: [replicasUpToDateGate(kube, back)],
+    check: async () => (hasPassed ? done : todo('not checked yet')),
     async apply() {
-      wasWhole = true;
+      hasPassed = true;
     },
   };
 }

@@ -6,11 +6,11 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { createSealIdentity, type TalosClient } from '../../../talos/index.ts';
+import { createAgeIdentity, type TalosClient } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { backUpEtcd } from './back-up-etcd.ts';
-import type { AskMember } from './choose-members.ts';
-import { checkBackups, pruneBackups } from './list-backups.ts';
+import type { CallMember } from './choose-members.ts';
+import { pruneBackups, verifyBackups } from './list-backups.ts';
 
 const real = gunzipSync(
   await readFile(join(import.meta.dirname, '../../../cluster/etcd-snapshot/testdata/one-member.db.gz')),
@@ -29,7 +29,7 @@ interface Member extends Partial<Pick<Status, 'leader' | 'errors' | 'isLearner' 
 }
 
 /** Fakes etcd members; any that is not listed is unreachable. Records which ones were asked for a snapshot. */
-const membersOf = (members: Readonly<Record<string, Member>>, asked: string[] = []): AskMember =>
+const membersOf = (members: Readonly<Record<string, Member>>, asked: string[] = []): CallMember =>
   (({ name }, use) => {
     const member = members[name];
     if (member === undefined) return Promise.reject(new Error(`${name} is unreachable`));
@@ -42,19 +42,19 @@ const membersOf = (members: Readonly<Record<string, Member>>, asked: string[] = 
         for (let at = 0; at < bytes.length; at += 3000) yield bytes.subarray(at, at + 3000);
       },
     });
-  }) satisfies AskMember;
+  }) satisfies CallMember;
 
 describe('backUpEtcd', () => {
   const clock = new VirtualClock();
   const ports = { files: nodeFiles, largeFiles: nodeLargeFiles, clock };
   let folder: string;
   let identities: readonly [string];
-  const take = (ask: AskMember) =>
+  const take = (ask: CallMember) =>
     backUpEtcd({ spec, ask, identities, folder, signal: new AbortController().signal }, ports);
 
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'rackwright-backup-'));
-    identities = [await createSealIdentity()];
+    identities = [await createAgeIdentity()];
   });
   afterEach(() => rm(folder, { recursive: true, force: true }));
 
@@ -65,7 +65,7 @@ describe('backUpEtcd', () => {
     expect((await stat(backup.path)).mode & 0o777).toBe(0o600);
     const sealed = await readFile(backup.path);
     expect([sealed.toString('latin1', 0, 21), sealed.includes('/registry')]).toEqual(['age-encryption.org/v1', false]);
-    expect(await checkBackups({ rack: spec.name, folder }, identities, ports)).toMatchObject([
+    expect(await verifyBackups({ rack: spec.name, folder }, identities, ports)).toMatchObject([
       { path: backup.path, content: { revision: 8 } },
     ]);
   });
@@ -103,8 +103,8 @@ describe('backUpEtcd', () => {
     await nodeFiles.writeAtomically(join(folder, 'rack-70-etcd-20200101T000000Z.db.age'), sealed, 0o600);
     const of = { rack: spec.name, folder };
     const locked = { content: { code: 'talos/secrets-locked' } };
-    expect(await checkBackups(of, identities, ports)).toMatchObject([{ content: { keys: 7 } }, locked]);
-    expect(await checkBackups(of, [await createSealIdentity()], ports)).toMatchObject([locked, locked]);
+    expect(await verifyBackups(of, identities, ports)).toMatchObject([{ content: { keys: 7 } }, locked]);
+    expect(await verifyBackups(of, [await createAgeIdentity()], ports)).toMatchObject([locked, locked]);
   });
 
   it('prunes backups past retention and leaves those of other racks alone', async () => {

@@ -1,12 +1,12 @@
 import type { EtcdSnapshot } from '../../../cluster/index.ts';
 import { type Fault, faultFrom } from '../../../core/fault.ts';
 import type { Clock } from '../../../core/ports.ts';
-import { type AskMember, chooseMembers, type SnapshotSource } from './choose-members.ts';
-import { keepSnapshot, type SnapshotPlace } from './keep-snapshot.ts';
+import { type CallMember, rankSnapshotSources, type SnapshotSource } from './choose-members.ts';
+import { type SnapshotDestination, saveSnapshot } from './keep-snapshot.ts';
 import type { BackupPorts } from './read-backup.ts';
 
-export interface BackupJob extends SnapshotPlace {
-  readonly ask: AskMember;
+export interface BackupJob extends SnapshotDestination {
+  readonly ask: CallMember;
 }
 
 export interface EtcdBackup extends EtcdSnapshot {
@@ -21,10 +21,10 @@ export interface EtcdBackup extends EtcdSnapshot {
 export async function backUpEtcd(job: BackupJob, ports: BackupPorts & { readonly clock: Clock }): Promise<EtcdBackup> {
   const controlPlanes = job.spec.machines.filter(({ role }) => role === 'controlplane');
   let first: Fault | undefined;
-  for (const from of await chooseMembers(controlPlanes, job.ask, job.signal)) {
+  for (const from of await rankSnapshotSources(controlPlanes, job.ask, job.signal)) {
     try {
       const kept = await job.ask(from.entry, (client) =>
-        keepSnapshot({ machine: from.entry.name, pieces: client.etcdSnapshot({ signal: job.signal }) }, job, ports),
+        saveSnapshot({ machine: from.entry.name, pieces: client.etcdSnapshot({ signal: job.signal }) }, job, ports),
       );
       return { ...kept, from };
     } catch (thrown) {

@@ -4,15 +4,15 @@ import { healthySpec as spec } from '../../../installer/checks/testing/healthy-r
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { backUpFirst } from './back-up-first.ts';
+import { backupStep } from './back-up-first.ts';
 import { backupNameOf } from './backup-name.ts';
-import { backupSite } from './backup-site.ts';
+import { backupDeps } from './backup-site.ts';
 
 it('takes a backup unless a recent one exists, and accepts one that took long to finish', async () => {
   const clock = new VirtualClock();
   let newest: string | undefined;
   const make = () =>
-    backUpFirst({
+    backupStep({
       ...{ after: [], clock, newest: async () => newest },
       async take() {
         newest = clock.now().toISOString();
@@ -36,7 +36,7 @@ it('does not count a future-dated backup as recent', async () => {
     options: { rackFile: { spec }, stateDirectory: '/' },
     ports: { largeFiles, clock: new VirtualClock() },
   };
-  const step = backUpFirst({ ...backupSite(rack as unknown as OpenRack), after: [] });
+  const step = backupStep({ ...backupDeps(rack as unknown as OpenRack), after: [] });
   const never = { uncertain: false, confirmed: false };
   expect(await step.check(never, new AbortController().signal)).toMatchObject({ kind: 'todo' });
 });

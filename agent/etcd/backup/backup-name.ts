@@ -2,7 +2,7 @@
 export const backupNameOf = (rack: string, at: Date): string => `${rack}-etcd-${stampOf(at)}.db.age`;
 
 /** Parses the ISO 8601 time from a backup's file name. Returns `undefined` if the name is not a backup of this rack. */
-export function timeOfBackup(rack: string, name: string): string | undefined {
+export function parseBackupTime(rack: string, name: string): string | undefined {
   const start = `${rack}-etcd-`;
   const stamp = name.startsWith(start)
     ? /^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z\.db\.age$/.exec(name.slice(start.length))

@@ -4,7 +4,7 @@ import { corruptMembers } from '../../../rack/access/corrupt-members.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 
 /** Calls the Talos API of one machine. */
-export type AskMember = <T>(
+export type CallMember = <T>(
   entry: MachineSpec,
   use: (client: Pick<TalosClient, 'etcdStatus' | 'etcdSnapshot'>) => Promise<T>,
 ) => Promise<T>;
@@ -18,7 +18,7 @@ export interface SnapshotSource {
   readonly isHealthy: boolean;
 }
 
-const isCorrupt = defineFault<{ name: string }>('agent/member-corrupt', {
+const memberCorrupt = defineFault<{ name: string }>('agent/member-corrupt', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name }) => `The etcd member on ${name} is corrupt: its data differs from the other members`,
@@ -30,9 +30,9 @@ const isCorrupt = defineFault<{ name: string }>('agent/member-corrupt', {
  * Ranks the control planes that can provide a snapshot: healthy members first, then voters before learners, then by
  * applied Raft index. If none responds, the first fault is thrown.
  */
-export async function chooseMembers(
+export async function rankSnapshotSources(
   controlPlanes: readonly MachineSpec[],
-  ask: AskMember,
+  ask: CallMember,
   signal: AbortSignal,
 ): Promise<readonly SnapshotSource[]> {
   const faults: Fault[] = [];
@@ -41,7 +41,7 @@ export async function chooseMembers(
       try {
         const status = await ask(entry, (client) => client.etcdStatus({ signal }));
         const isHealthy = status.leader !== undefined && status.errors.length === 0 && !status.isLearner;
-        if (corruptMembers(status.errors).includes(status.memberId)) throw isCorrupt({ name: entry.name });
+        if (corruptMembers(status.errors).includes(status.memberId)) throw memberCorrupt({ name: entry.name });
         return [{ entry, isHealthy, isLearner: status.isLearner, applied: status.raftAppliedIndex }];
       } catch (thrown) {
         faults.push(faultFrom(thrown));

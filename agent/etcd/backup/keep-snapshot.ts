@@ -3,11 +3,11 @@ import type { EtcdSnapshot } from '../../../cluster/index.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { seconds } from '../../../core/values/millis.ts';
-import { sealStream } from '../../../talos/index.ts';
+import { encryptStream } from '../../../talos/index.ts';
 import { backupNameOf } from './backup-name.ts';
-import { type BackupPorts, readBackup } from './read-backup.ts';
+import { type BackupPorts, verifyBackup } from './read-backup.ts';
 
-export interface SnapshotPlace {
+export interface SnapshotDestination {
   readonly spec: RackSpec;
   /** The rack's age identities. The first is used for encryption. */
   readonly identities: readonly [string, ...string[]];
@@ -20,9 +20,9 @@ export interface SnapshotPlace {
  * Encrypts a snapshot while streaming it to disk, then reads it back. The file gets its backup name only after that
  * verification.
  */
-export async function keepSnapshot(
+export async function saveSnapshot(
   { machine, pieces }: { readonly machine: string; readonly pieces: AsyncIterable<Uint8Array> },
-  { spec, identities, folder, signal }: SnapshotPlace,
+  { spec, identities, folder, signal }: SnapshotDestination,
   ports: BackupPorts & { readonly clock: Clock },
 ): Promise<EtcdSnapshot & { readonly path: string }> {
   const { largeFiles, clock } = ports;
@@ -38,11 +38,11 @@ export async function keepSnapshot(
   try {
     const file = await largeFiles.append(draft, 0o600);
     try {
-      for await (const piece of sealStream(pieces, identities[0])) await file.write(piece);
+      for await (const piece of encryptStream(pieces, identities[0])) await file.write(piece);
     } finally {
       await file.close();
     }
-    const snapshot = await readBackup(draft, identities, ports, `The etcd snapshot from ${machine}`);
+    const snapshot = await verifyBackup(draft, identities, ports, `The etcd snapshot from ${machine}`);
     await largeFiles.rename(draft, path);
     return { ...snapshot, path };
   } catch (thrown) {

@@ -2,11 +2,11 @@ import { basename, join } from 'node:path';
 import type { EtcdSnapshot } from '../../../cluster/index.ts';
 import { Fault } from '../../../core/fault.ts';
 import type { Clock, LargeFiles } from '../../../core/ports.ts';
-import type { KeepRule } from '../../../core/rack-spec/keys/backups.ts';
+import type { RetentionPolicy } from '../../../core/rack-spec/keys/backups.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
-import { timeOfBackup } from './backup-name.ts';
-import { outlivedBackups } from './outlived-backups.ts';
-import { type BackupPorts, readBackup } from './read-backup.ts';
+import { parseBackupTime } from './backup-name.ts';
+import { backupsPastRetention } from './outlived-backups.ts';
+import { type BackupPorts, verifyBackup } from './read-backup.ts';
 
 export interface StoredBackup {
   readonly path: string;
@@ -14,44 +14,44 @@ export interface StoredBackup {
   readonly takenAt: string;
 }
 
-interface BackupsOf {
+interface BackupLocation {
   readonly rack: string;
   readonly folder: string;
 }
 
 /** Lists the rack's backups, newest first, using only their file names. */
 export async function findBackups(
-  { rack, folder }: BackupsOf,
+  { rack, folder }: BackupLocation,
   { largeFiles }: { readonly largeFiles: Pick<LargeFiles, 'list'> },
 ): Promise<readonly StoredBackup[]> {
   const backups = (await largeFiles.list(folder)).flatMap((name) => {
-    const takenAt = timeOfBackup(rack, name);
+    const takenAt = parseBackupTime(rack, name);
     return takenAt === undefined ? [] : [{ path: join(folder, name), takenAt }];
   });
   return backups.toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1));
 }
 
 /** Whether the backup is dated in the future. The clock was or is wrong, so the name does not indicate its age. */
-export const isMisdated = ({ takenAt }: StoredBackup, clock: Pick<Clock, 'now'>): boolean =>
+export const isFutureDated = ({ takenAt }: StoredBackup, clock: Pick<Clock, 'now'>): boolean =>
   (parseTimestamp(takenAt) ?? 0) > clock.now().getTime();
 
 /** Returns the newest backup that is not dated in the future. */
 export const findNewestBackup = async (
-  of: BackupsOf,
+  of: BackupLocation,
   ports: { readonly largeFiles: Pick<LargeFiles, 'list'>; readonly clock: Pick<Clock, 'now'> },
-): Promise<StoredBackup | undefined> => (await findBackups(of, ports)).find((one) => !isMisdated(one, ports.clock));
+): Promise<StoredBackup | undefined> => (await findBackups(of, ports)).find((one) => !isFutureDated(one, ports.clock));
 
 /**
  * Decrypts and verifies every backup. A fault is returned per backup, so that one bad file does not hide the others.
  */
-export async function checkBackups(
-  of: BackupsOf,
+export async function verifyBackups(
+  of: BackupLocation,
   identities: readonly string[],
   ports: BackupPorts,
 ): Promise<readonly (StoredBackup & { readonly content: EtcdSnapshot | Fault })[]> {
   const checked: (StoredBackup & { readonly content: EtcdSnapshot | Fault })[] = [];
   for (const backup of await findBackups(of, ports)) {
-    const content = await readBackup(backup.path, identities, ports).catch((thrown: unknown) => {
+    const content = await verifyBackup(backup.path, identities, ports).catch((thrown: unknown) => {
       if (thrown instanceof Fault) return thrown;
       throw thrown;
     });
@@ -65,14 +65,14 @@ export async function checkBackups(
  * the deleted paths.
  */
 export async function pruneBackups(
-  of: BackupsOf,
-  keep: KeepRule,
+  of: BackupLocation,
+  keep: RetentionPolicy,
   taken: string,
   { largeFiles }: { readonly largeFiles: Pick<LargeFiles, 'list' | 'remove'> },
 ): Promise<readonly string[]> {
-  const takenAt = timeOfBackup(of.rack, basename(taken));
+  const takenAt = parseBackupTime(of.rack, basename(taken));
   if (takenAt === undefined) return [];
-  const old = outlivedBackups(await findBackups(of, { largeFiles }), keep, takenAt).map(({ path }) => path);
+  const old = backupsPastRetention(await findBackups(of, { largeFiles }), keep, takenAt).map(({ path }) => path);
   for (const path of old) await largeFiles.remove(path);
   return old;
 }

@@ -1,6 +1,6 @@
 import { defineFault } from '../../../core/fault.ts';
 import type { Files } from '../../../core/ports.ts';
-import { openStream } from '../../../talos/index.ts';
+import { decryptStream } from '../../../talos/index.ts';
 
 const backupMissing = defineFault<{ path: string }>('agent/backup-missing', {
   kind: 'operator',
@@ -16,11 +16,11 @@ export async function* openBackup(
   identities: readonly string[],
   files: Pick<Files, 'open'>,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const sealed = await files.open(path);
-  if (sealed === undefined) throw backupMissing({ path });
+  const encrypted = await files.open(path);
+  if (encrypted === undefined) throw backupMissing({ path });
   try {
-    yield* openStream(sealed.stream(0, sealed.sizeBytes), identities.join('\n'));
+    yield* decryptStream(encrypted.stream(0, encrypted.sizeBytes), identities.join('\n'));
   } finally {
-    await sealed.close();
+    await encrypted.close();
   }
 }

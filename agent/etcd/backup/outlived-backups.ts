@@ -1,4 +1,4 @@
-import type { KeepRule } from '../../../core/rack-spec/keys/backups.ts';
+import type { RetentionPolicy } from '../../../core/rack-spec/keys/backups.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
 
 const day = 24 * 60 * 60 * 1000;
@@ -7,9 +7,9 @@ const day = 24 * 60 * 60 * 1000;
  * Returns the backups that no retention rule keeps. `taken` is the time of a backup that was just verified. Only older
  * backups are ever returned, so that a wrong clock cannot cause the only good one to be deleted.
  */
-export function outlivedBackups<Backup extends { readonly takenAt: string }>(
+export function backupsPastRetention<Backup extends { readonly takenAt: string }>(
   backups: readonly Backup[],
-  { count, days }: KeepRule,
+  { count, days }: RetentionPolicy,
   taken: string,
 ): readonly Backup[] {
   if (count === undefined && days === undefined) return [];

@@ -13,7 +13,7 @@ export interface BackupPorts {
  * however the process ends. `name` is used in fault messages. Faults: `talos/secrets-locked`,
  * `cluster/etcd-snapshot-damaged`.
  */
-export async function readBackup(
+export async function verifyBackup(
   path: string,
   identities: readonly string[],
   { files, largeFiles }: BackupPorts,

@@ -1,20 +1,20 @@
 import type { Files, LargeFiles } from '../../../core/ports.ts';
-import type { KeepRule } from '../../../core/rack-spec/keys/backups.ts';
+import type { RetentionPolicy } from '../../../core/rack-spec/keys/backups.ts';
 import type { EtcdBackup } from './back-up-etcd.ts';
-import { copyToBucket, pruneCopies } from './bucket/copy-to-bucket.ts';
+import { copyToBucket, pruneBucketBackups } from './bucket/copy-to-bucket.ts';
 import type { Bucket } from './bucket/open-bucket.ts';
-import { rememberingFailure } from './drill/last-failure.ts';
+import { recordingFailure } from './drill/last-failure.ts';
 import { pruneBackups } from './list-backups.ts';
 
-export interface SettleBackup {
+export interface UploadAndPruneOptions {
   readonly rack: string;
   /** The backup that was just taken and verified. */
   readonly backup: Pick<EtcdBackup, 'path' | 'from'>;
   readonly folder: string;
-  readonly keep: KeepRule;
+  readonly keep: RetentionPolicy;
   /** Opens the bucket that receives a copy, if one is configured. A failure is recorded in `stateDirectory`. */
   readonly openBucket: () => Promise<Bucket | undefined>;
-  readonly keepCopies: KeepRule;
+  readonly keepCopies: RetentionPolicy;
   readonly stateDirectory: string;
   readonly signal: AbortSignal;
   readonly tell: (what: 'copied' | 'removed', path: string) => void;
@@ -25,17 +25,17 @@ export interface SettleBackup {
  * snapshot from an unhealthy member: an isolated member returns the same data every time, which must not displace
  * backups of the healthy cluster.
  */
-export async function settleBackup(
-  { rack, backup, folder, keep, openBucket, keepCopies, stateDirectory, signal, tell }: SettleBackup,
+export async function uploadAndPrune(
+  { rack, backup, folder, keep, openBucket, keepCopies, stateDirectory, signal, tell }: UploadAndPruneOptions,
   ports: { readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'>; readonly largeFiles: LargeFiles },
 ): Promise<void> {
   const { path, from } = backup;
-  const told = (removed: readonly string[]) => removed.forEach((one) => tell('removed', one));
-  if (from.isHealthy) told(await pruneBackups({ rack, folder }, keep, path, ports));
-  await rememberingFailure('copy', { stateDirectory, signal }, ports.files, async () => {
+  const reportRemoved = (removed: readonly string[]) => removed.forEach((one) => tell('removed', one));
+  if (from.isHealthy) reportRemoved(await pruneBackups({ rack, folder }, keep, path, ports));
+  await recordingFailure('copy', { stateDirectory, signal }, ports.files, async () => {
     const bucket = await openBucket();
     if (bucket === undefined) return;
     tell('copied', await copyToBucket(path, bucket, signal, ports));
-    if (from.isHealthy) told(await pruneCopies({ rack, bucket }, keepCopies, path, signal));
+    if (from.isHealthy) reportRemoved(await pruneBucketBackups({ rack, bucket }, keepCopies, path, signal));
   });
 }

@@ -3,10 +3,10 @@ import { blocked, done, todo } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
 import type { EtcdAlarm, EtcdStatus } from '../../../talos/index.ts';
-import { type BackUpFirst, backUpFirst } from '../backup/back-up-first.ts';
+import { type BackupStepOptions, backupStep } from '../backup/back-up-first.ts';
 
 /** The operations that defragmentation needs from one etcd member. */
-export interface EtcdFile {
+export interface DefragmentMember {
   readonly name: string;
   readonly status: (signal: AbortSignal) => Promise<Pick<EtcdStatus, 'leader' | 'sizeBytes'>>;
   /** Rewrites the database file to release free space. The member serves no requests in the meantime. */
@@ -15,10 +15,10 @@ export interface EtcdFile {
   readonly disarm: (signal: AbortSignal) => Promise<void>;
 }
 
-export interface DefragmentSite {
-  readonly backup: Omit<BackUpFirst, 'after'>;
+export interface DefragmentDeps {
+  readonly backup: Omit<BackupStepOptions, 'after'>;
   /** Ordered with the leader last, so that leadership moves at most once. */
-  readonly members: readonly EtcdFile[];
+  readonly members: readonly DefragmentMember[];
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
@@ -26,8 +26,8 @@ export interface DefragmentSite {
  * Plan for an etcd that has reached its quota: back up, defragment one member at a time, and only then disarm the
  * NOSPACE alarm.
  */
-export function defragmentPlan({ backup, members, clock }: DefragmentSite): Plan {
-  const first = backUpFirst({ ...backup, after: [] });
+export function defragmentPlan({ backup, members, clock }: DefragmentDeps): Plan {
+  const first = backupStep({ ...backup, after: [] });
   const steps: Step[] = [first];
   for (const member of members) steps.push(defragmentMember(member, [steps.at(-1)?.id ?? first.id]));
   const before = [steps.at(-1)?.id ?? first.id];
@@ -38,8 +38,8 @@ export function defragmentPlan({ backup, members, clock }: DefragmentSite): Plan
  * Defragments a member once per run. The free space cannot be used to decide: etcd counts compacted pages as in use
  * until the next write, and a full etcd accepts no writes.
  */
-function defragmentMember({ name, status, defragment }: EtcdFile, after: readonly string[]): Step {
-  let isAnew = false;
+function defragmentMember({ name, status, defragment }: DefragmentMember, after: readonly string[]): Step {
+  let isDefragmented = false;
   return {
     id: `defragment/${name}`,
     title: `Defragment etcd on ${name}`,
@@ -50,11 +50,11 @@ function defragmentMember({ name, status, defragment }: EtcdFile, after: readonl
       const { leader, sizeBytes } = await status(signal);
       // Do not pause the next member until this one has rejoined.
       if (leader === undefined) return blocked('has no leader');
-      return isAnew ? done : todo(`database size is ${sizeBytes / 1_000_000n} MB`);
+      return isDefragmented ? done : todo(`database size is ${sizeBytes / 1_000_000n} MB`);
     },
     async apply(_found, signal) {
       await defragment(signal);
-      isAnew = true;
+      isDefragmented = true;
     },
   };
 }
@@ -63,14 +63,14 @@ function defragmentMember({ name, status, defragment }: EtcdFile, after: readonl
  * How long the alarm must stay clear. Kubernetes writes every few seconds, and an etcd that is still full raises the
  * alarm again on the next write.
  */
-const quietFor: Millis = seconds(15);
+const alarmClearPeriod: Millis = seconds(15);
 
 function disarmMember(
-  { name, alarms, disarm }: EtcdFile,
+  { name, alarms, disarm }: DefragmentMember,
   after: readonly string[],
-  clock: DefragmentSite['clock'],
+  clock: DefragmentDeps['clock'],
 ): Step {
-  let quietSince: Millis | undefined;
+  let clearSince: Millis | undefined;
   return {
     id: `disarm/${name}`,
     title: `Disarm the etcd NOSPACE alarm on ${name}`,
@@ -79,11 +79,13 @@ function disarmMember(
     timeout: minutes(5),
     async check(_past, signal) {
       if ((await alarms(signal)).some(({ alarm }) => alarm === 'NOSPACE')) {
-        quietSince = undefined;
+        clearSince = undefined;
         return todo('NOSPACE alarm is active: the database is still full, or the alarm has not been disarmed');
       }
-      quietSince ??= clock.monotonic();
-      return clock.monotonic() - quietSince >= quietFor ? done : blocked('no alarm; waiting 15s for it to stay clear');
+      clearSince ??= clock.monotonic();
+      return clock.monotonic() - clearSince >= alarmClearPeriod
+        ? done
+        : blocked('no alarm; waiting 15s for it to stay clear');
     },
     apply: (_found, signal) => disarm(signal),
   };

@@ -3,8 +3,8 @@ import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
-import { backupSite } from '../backup/backup-site.ts';
-import { defragmentPlan, type EtcdFile } from './defragment-plan.ts';
+import { backupDeps } from '../backup/backup-site.ts';
+import { type DefragmentMember, defragmentPlan } from './defragment-plan.ts';
 
 /** Proposes defragmenting a full etcd so that it accepts writes again. */
 export async function proposeDefragment(
@@ -26,8 +26,8 @@ export async function proposeDefragment(
     ),
   );
   const ordered = [false, true].flatMap((leads) => controlPlanes.filter((_, at) => isLeading[at] === leads));
-  const members = ordered.map((entry) => fileOf(rack, entry));
-  const plan = defragmentPlan({ backup: backupSite(rack), members, clock: rack.ports.clock });
+  const members = ordered.map((entry) => defragmentMemberOf(rack, entry));
+  const plan = defragmentPlan({ backup: backupDeps(rack), members, clock: rack.ports.clock });
   return proposeSteps(rack, plan, {
     machines: controlPlanes,
     approval,
@@ -35,7 +35,7 @@ export async function proposeDefragment(
   });
 }
 
-const fileOf = ({ cluster }: OpenRack, entry: MachineSpec): EtcdFile => ({
+const defragmentMemberOf = ({ cluster }: OpenRack, entry: MachineSpec): DefragmentMember => ({
   name: entry.name,
   status: (signal) => cluster.talos(entry, (client) => client.etcdStatus({ signal })),
   defragment: (signal) => cluster.talos(entry, (client) => client.etcdDefragment({ signal })),

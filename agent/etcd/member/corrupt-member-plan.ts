@@ -2,14 +2,14 @@ import { inSequence } from '../../../core/plan/in-sequence.ts';
 import { blocked, done, type Plan, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { askAny } from '../../../rack/access/ask-any.ts';
+import { queryAny } from '../../../rack/access/ask-any.ts';
 import { corruptMembers } from '../../../rack/access/corrupt-members.ts';
-import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
 import { removeMember } from '../../../rack/access/remove-member.ts';
-import { handOver } from '../../disruption/forfeit-leadership.ts';
-import { backUpFirst } from '../backup/back-up-first.ts';
-import { dropMember } from './drop-member.ts';
-import type { MemberSite } from './member-site.ts';
+import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
+import { backupStep } from '../backup/back-up-first.ts';
+import { removeMemberStep } from './drop-member.ts';
+import type { MemberDeps } from './member-site.ts';
 
 /**
  * Plan that removes the member named by the CORRUPT alarm, which deletes only its etcd data, and then disarms the
@@ -17,19 +17,19 @@ import type { MemberSite } from './member-site.ts';
  */
 export function corruptMemberPlan(
   { id, name, entry }: { readonly id: bigint; readonly name: string; readonly entry: MachineSpec | undefined },
-  { controlPlanes, talos, backup }: MemberSite,
+  { controlPlanes, talos, backup }: MemberDeps,
 ): Plan {
   const others = controlPlanes.filter((one) => one.name !== name);
   return inSequence([
-    backUpFirst({ ...backup, after: [] }),
-    dropMember({
+    backupStep({ ...backup, after: [] }),
+    removeMemberStep({
       ...{ id, name },
-      ask: (signal) => askEtcdCluster(controlPlanes, overlooking(id, talos), signal),
+      ask: (signal) => queryEtcdCluster(controlPlanes, ignoringCorruptAlarm(id, talos), signal),
       drop: (signal) =>
         entry === undefined
           ? removeMember(id, { by: others, talos, signal })
           : talos(entry, async (client) => {
-              await handOver(client, signal);
+              await forfeitEtcdLeadership(client, signal);
               await client.etcdLeave({ signal });
             }),
     }),
@@ -37,13 +37,13 @@ export function corruptMemberPlan(
   ]);
 }
 
-const disarm = (others: readonly MachineSpec[], talos: MemberSite['talos']): Step => ({
+const disarm = (others: readonly MachineSpec[], talos: MemberDeps['talos']): Step => ({
   id: 'disarm-corrupt',
   title: 'Disarm the etcd CORRUPT alarm',
   after: [],
   timeout: minutes(5),
   async check(_past, signal) {
-    const [alarms, members] = await askAny(others, (one) =>
+    const [alarms, members] = await queryAny(others, (one) =>
       talos(one, (client) => Promise.all([client.etcdAlarms({ signal }), client.etcdMembers({ signal, local: true })])),
     );
     const named = alarms.filter(({ alarm }) => alarm === 'CORRUPT').map(({ memberId }) => memberId);
@@ -53,15 +53,15 @@ const disarm = (others: readonly MachineSpec[], talos: MemberSite['talos']): Ste
     return isAmong ? blocked('etcd still has a member that it reports as corrupt') : todo('CORRUPT alarm is active');
   },
   async apply(_found, signal) {
-    await askAny(others, (one) => talos(one, (client) => client.etcdDisarmAlarms({ signal })));
+    await queryAny(others, (one) => talos(one, (client) => client.etcdDisarmAlarms({ signal })));
   },
 });
 
 /**
  * Hides the CORRUPT alarm of member `id`. Every member reports that alarm, but it does not make the others unhealthy.
  */
-const overlooking =
-  (id: bigint, talos: AskTalos): AskTalos =>
+const ignoringCorruptAlarm =
+  (id: bigint, talos: UseEtcdClient): UseEtcdClient =>
   (entry, use) =>
     talos(entry, (client) =>
       use({

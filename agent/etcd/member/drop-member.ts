@@ -1,9 +1,13 @@
 import { blocked, done, type Step, todo, type Verdict } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { type EtcdCluster, type EtcdClusterMember, reasonNotToForget } from '../../../rack/access/etcd-cluster.ts';
-import { quorumInDanger } from './leave-etcd.ts';
+import {
+  deadMemberRemovalBlocker,
+  type EtcdCluster,
+  type EtcdClusterMember,
+} from '../../../rack/access/etcd-cluster.ts';
+import { quorumAtRisk } from './leave-etcd.ts';
 
-interface DropMember {
+interface RemoveMemberStepOptions {
   readonly id: bigint;
   readonly name: string;
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
@@ -16,7 +20,7 @@ interface DropMember {
  * Step that removes the etcd member with this ID. Runs only while all other members are healthy and etcd has quorum
  * both with and without it.
  */
-export const dropMember = ({ id, name, ask, unless, drop }: DropMember): Step => ({
+export const removeMemberStep = ({ id, name, ask, unless, drop }: RemoveMemberStepOptions): Step => ({
   id: `drop-member/${id.toString(16)}`,
   title: `Remove ${name} from etcd`,
   machine: name,
@@ -31,8 +35,8 @@ export const dropMember = ({ id, name, ask, unless, drop }: DropMember): Step =>
     if (instead !== undefined) return instead;
     // The other members disagree briefly after a removal.
     if (cluster.doubts.length > 0) return blocked(cluster.doubts.join('; '));
-    const reason = reasonNotToForget(cluster, id);
-    if (reason !== undefined) throw quorumInDanger({ name, reason });
+    const reason = deadMemberRemovalBlocker(cluster, id);
+    if (reason !== undefined) throw quorumAtRisk({ name, reason });
     return todo('is an etcd member; quorum holds without it');
   },
   apply: (_found, signal) => drop(signal),

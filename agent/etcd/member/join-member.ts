@@ -2,7 +2,7 @@ import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 
-interface JoinMember {
+interface WaitForVotingMemberOptions {
   readonly after: readonly string[];
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
   /** Whether the whole etcd cluster must also be healthy. Pass false when a later gate checks that. */
@@ -13,7 +13,7 @@ interface JoinMember {
  * Step that waits until a control plane is a voting etcd member. Talos joins it as a learner and promotes it
  * automatically.
  */
-export function joinMember(name: string, { after, ask, isLast = true }: JoinMember): Step {
+export function waitForVotingMember(name: string, { after, ask, isLast = true }: WaitForVotingMemberOptions): Step {
   return {
     id: `join-etcd/${name}`,
     title: `Wait for ${name} to become a voting etcd member`,

@@ -1,11 +1,11 @@
 import { defineFault } from '../../../core/fault.ts';
-import { blocked, defineStep, done, type Step, type StepPast, todo } from '../../../core/plan/step.ts';
+import { blocked, defineStep, done, type Step, type StepHistory, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { OwnEtcd } from '../../../rack/access/ask-etcd.ts';
-import { type EtcdCluster, reasonNotToRemove } from '../../../rack/access/etcd-cluster.ts';
+import type { EtcdMembership } from '../../../rack/access/ask-etcd.ts';
+import { type EtcdCluster, removalBlocker } from '../../../rack/access/etcd-cluster.ts';
 
-export const quorumInDanger = defineFault<{ name: string; reason: string }>('installer/quorum-in-danger', {
+export const quorumAtRisk = defineFault<{ name: string; reason: string }>('installer/quorum-in-danger', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reason }) => `Cannot remove ${name} from etcd now: ${reason}`,
@@ -13,7 +13,7 @@ export const quorumInDanger = defineFault<{ name: string; reason: string }>('ins
   remedy: () => 'Fix the problem above, then run the same command again.',
 });
 
-const etcdSilent = defineFault<{ problems: readonly string[] }>('installer/etcd-silent', {
+const etcdUnreachable = defineFault<{ problems: readonly string[] }>('installer/etcd-silent', {
   kind: 'environment',
   title: ({ problems }) => `Cannot list etcd members: ${problems.join('; ')}`,
   state: () => 'Nothing was changed.',
@@ -26,7 +26,7 @@ export interface LeaveEtcd {
   readonly entry: MachineSpec;
   readonly after: readonly string[];
   /** Queries the machine's own etcd. */
-  readonly own: (signal: AbortSignal) => Promise<OwnEtcd>;
+  readonly own: (signal: AbortSignal) => Promise<EtcdMembership>;
   /** Queries the other control planes. */
   readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
   /** Makes the member forfeit leadership and leave. An unreachable member is removed by ID through another one. */
@@ -39,30 +39,34 @@ export interface LeaveEtcd {
  */
 export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
   const { name, role } = entry;
-  const look = async (remembered: bigint | undefined, signal: AbortSignal): Promise<Member | 'open' | undefined> => {
-    const says = await own(signal);
-    if (role === 'worker' && says.kind === 'none' && remembered === undefined) return undefined;
+  const findMember = async (
+    remembered: bigint | undefined,
+    signal: AbortSignal,
+  ): Promise<Member | 'open' | undefined> => {
+    const ownStatus = await own(signal);
+    if (role === 'worker' && ownStatus.kind === 'none' && remembered === undefined) return undefined;
     const cluster = await ask(signal);
-    const refuse = (reason: string) => quorumInDanger({ name, reason });
+    const refuse = (reason: string) => quorumAtRisk({ name, reason });
     if (cluster.isLeaderless === true) throw refuse(cluster.problems.join('; '));
-    if (cluster.members.length === 0) throw etcdSilent({ problems: cluster.problems });
-    const id = says.kind === 'member' ? says.id : undefined;
+    if (cluster.members.length === 0) throw etcdUnreachable({ problems: cluster.problems });
+    const id = ownStatus.kind === 'member' ? ownStatus.id : undefined;
     const member =
       cluster.members.find((one) => one.id === id || one.id === remembered) ??
       cluster.members.find(({ hostname, isTold }) => hostname === name && !isTold);
     if (member !== undefined) {
-      const reason = reasonNotToRemove(cluster, member.id);
+      const reason = removalBlocker(cluster, member.id);
       if (reason !== undefined) throw refuse(reason);
       return member;
     }
-    if (says.kind === 'none') return undefined;
+    if (ownStatus.kind === 'none') return undefined;
     const [doubt] = cluster.doubts;
     if (doubt !== undefined) throw refuse(doubt);
     if (remembered !== undefined) return undefined;
-    if (says.kind === 'member') throw refuse('it runs etcd, but the other control planes do not list it as a member');
+    if (ownStatus.kind === 'member')
+      throw refuse('it runs etcd, but the other control planes do not list it as a member');
     return cluster.members.every(({ isTold }) => isTold) ? undefined : 'open';
   };
-  const idIn = ({ uncertain, memory }: StepPast) => {
+  const idIn = ({ uncertain, memory }: StepHistory) => {
     const known = memory?.['member'];
     return uncertain && known !== undefined ? BigInt(`0x${known}`) : undefined;
   };
@@ -73,7 +77,7 @@ export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
     after,
     timeout: minutes(10),
     async check(past, signal) {
-      const member = await look(idIn(past), signal);
+      const member = await findMember(idIn(past), signal);
       if (member === undefined) return done;
       if (member === 'open') return blocked('its etcd is unreachable, so its member ID cannot be determined');
       const memory = { member: member.id.toString(16) };

@@ -2,14 +2,14 @@ import { defineFault } from '../../../core/fault.ts';
 import { inSequence } from '../../../core/plan/in-sequence.ts';
 import { blocked, type Plan } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
-import { askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { removeMember } from '../../../rack/access/remove-member.ts';
-import { backUpFirst } from '../backup/back-up-first.ts';
-import { dropMember } from './drop-member.ts';
-import type { MemberSite } from './member-site.ts';
+import { backupStep } from '../backup/back-up-first.ts';
+import { removeMemberStep } from './drop-member.ts';
+import type { MemberDeps } from './member-site.ts';
 
 /** Long enough for a member to start, or for a learner to sync a database of several gigabytes. */
-const patience: Millis = minutes(5);
+const promotionTimeout: Millis = minutes(5);
 
 const votesAgain = defineFault<{ name: string }>('agent/member-votes-again', {
   kind: 'operator',
@@ -25,18 +25,20 @@ const votesAgain = defineFault<{ name: string }>('agent/member-votes-again', {
  */
 export function stuckMemberPlan(
   { id, name }: { readonly id: bigint; readonly name: string },
-  { controlPlanes, talos, backup, clock }: MemberSite,
+  { controlPlanes, talos, backup, clock }: MemberDeps,
 ): Plan {
   let since: Millis | undefined;
   return inSequence([
-    backUpFirst({ ...backup, after: [] }),
-    dropMember({
+    backupStep({ ...backup, after: [] }),
+    removeMemberStep({
       ...{ id, name },
-      ask: (signal) => askEtcdCluster(controlPlanes, talos, signal),
+      ask: (signal) => queryEtcdCluster(controlPlanes, talos, signal),
       unless({ isHealthy, isLearner }) {
         if (isHealthy && !isLearner) throw votesAgain({ name });
         since ??= clock.monotonic();
-        return clock.monotonic() - since < patience ? blocked('is not voting; waiting up to 5 minutes') : undefined;
+        return clock.monotonic() - since < promotionTimeout
+          ? blocked('is not voting; waiting up to 5 minutes')
+          : undefined;
       },
       drop: (signal) => removeMember(id, { by: controlPlanes.filter((one) => one.name !== name), talos, signal }),
     }),

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import { resourceKinds, type TalosClient } from '../../../talos/index.ts';
-import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { wipeEtcd } from './wipe-etcd.ts';
 
 const { signal } = new AbortController();
-const { machines } = await MortalRack.start();
+const { machines } = await InMemoryRack.start();
 const [cp1, cp2] = ['10.0.0.11', '10.0.0.12'] as const;
 
 function clientOfCp1(volumes: Readonly<Record<string, string>>) {

@@ -1,10 +1,10 @@
-import type { AddWish } from './run-node-add.ts';
+import type { AddPolicy } from './run-node-add.ts';
 
 /**
  * Drops the cluster name from `--confirm`. In `recover` that name approves a restore, so it must not also approve
  * wiping disks: each machine has to be named.
  */
-export const machinesOnly = ({ approval, ...wish }: AddWish, cluster: string): AddWish => ({
+export const withoutClusterConfirmation = ({ approval, ...wish }: AddPolicy, cluster: string): AddPolicy => ({
   ...wish,
   approval: { ...approval, confirm: approval.confirm.filter((name) => name !== cluster) },
 });

@@ -3,8 +3,8 @@ import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
-import type { InstallSite } from '../../../installer/plan/install-plan.ts';
-import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import type { InstallDeps } from '../../../installer/plan/install-plan.ts';
+import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { etcdReadyPlan, nodeAddPlan } from './node-add-plan.ts';
@@ -18,7 +18,7 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
   let looks = 0;
-  const talos: AskTalos = (entry, use) => {
+  const talos: UseEtcdClient = (entry, use) => {
     const now = voters[Math.min(looks, voters.length - 1)] ?? [];
     const idOf = (name: string) => BigInt(name.slice(-1));
     return use({
@@ -37,13 +37,13 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
       find: () => Promise.reject(new Error('unexpected call')),
     }),
     etcdCluster: async (entries: typeof controlPlanes, signal: AbortSignal) => {
-      const cluster = await askEtcdCluster(entries, talos, signal, controlPlanes);
+      const cluster = await queryEtcdCluster(entries, talos, signal, controlPlanes);
       looks++;
       return cluster;
     },
     talosconfig: { what: 'talosconfig', path: '/talosconfig' },
     kube: () => Promise.reject(new Error('unexpected call')),
-  } as unknown as InstallSite;
+  } as unknown as InstallDeps;
   const steps = etcdReadyPlan(site, only(...added));
   const { done, failed, held } = await runPlan({
     ...{ plan: steps, journal, clock, emit: () => undefined, pollEvery: millis(2000), pause: never, stop: never },
@@ -87,7 +87,7 @@ describe('nodeAddPlan', () => {
     spec: healthySpec,
     machine: (name: string) => ({ entry: only(name)[0], clock: new VirtualClock(), gates: [] }),
     talosconfig: { what: 'talosconfig', path: '/talosconfig' },
-  } as unknown as InstallSite;
+  } as unknown as InstallDeps;
   const registered = (...added: string[]) =>
     nodeAddPlan(site, only(...added)).flatMap(({ title }) => (title.includes('registered') ? [title] : []));
 

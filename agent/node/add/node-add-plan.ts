@@ -2,18 +2,18 @@ import { awaitGate } from '../../../core/plan/await-gate.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { InstallSite } from '../../../installer/plan/install-plan.ts';
+import type { InstallDeps } from '../../../installer/plan/install-plan.ts';
 import { checkApi, checkNodes } from '../../../installer/steps/check-kubernetes.ts';
 import { checkMachineHealth } from '../../../installer/steps/check-machine-health.ts';
 import { installMachine } from '../../../installer/steps/install-machine.ts';
 import { writeAccessFile } from '../../../installer/steps/write-access-file.ts';
 import { installStepId } from '../../../rack/memory/machine-past.ts';
 import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
-import { volumesAfterInstall } from '../../disruption/volumes/volumes-after-return.ts';
-import { joinMember } from '../../etcd/member/join-member.ts';
+import { checkVolumesAfterInstall } from '../../disruption/volumes/volumes-after-return.ts';
+import { waitForVotingMember } from '../../etcd/member/join-member.ts';
 
 /** Splits the control planes into existing and joining ones, and provides the etcd health gate. */
-const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly MachineSpec[]) => {
+const etcdOf = ({ spec, machine, etcdCluster }: InstallDeps, added: readonly MachineSpec[]) => {
   const controlPlanes = spec.machines.filter(({ role }) => role === 'controlplane');
   return {
     members: controlPlanes.filter((entry) => !added.includes(entry)),
@@ -32,10 +32,10 @@ const etcdOf = ({ spec, machine, etcdCluster }: InstallSite, added: readonly Mac
  * Read-only plan that checks that etcd can take more machines: every installed control plane votes and is healthy,
  * including any that an interrupted run installed. Runs before the operator is prompted.
  */
-export function etcdReadyPlan(deps: InstallSite, added: readonly MachineSpec[]): Plan {
+export function etcdReadyPlan(deps: InstallDeps, added: readonly MachineSpec[]): Plan {
   const { members, health } = etcdOf(deps, added);
   const joined = members.map((entry) =>
-    joinMember(entry.name, { after: [], ask: (signal) => deps.etcdCluster(members, signal), isLast: false }),
+    waitForVotingMember(entry.name, { after: [], ask: (signal) => deps.etcdCluster(members, signal), isLast: false }),
   );
   const ready = awaitGate(health(members, added.map(({ name }) => name).join(', ') || 'A new machine'), {
     id: 'etcd-ready',
@@ -50,14 +50,14 @@ export function etcdReadyPlan(deps: InstallSite, added: readonly MachineSpec[]):
  * Plan that adds machines to a running cluster. Control planes join one at a time, each only while etcd is healthy and
  * after the previous one votes. Workers join in parallel. Never bootstraps etcd.
  */
-export function nodeAddPlan(deps: InstallSite, added: readonly MachineSpec[]): Plan {
+export function nodeAddPlan(deps: InstallDeps, added: readonly MachineSpec[]): Plan {
   const { spec, machine, vitals, talosconfig, kube } = deps;
   const { members, joining, health } = etcdOf(deps, added);
   const steps = [...etcdReadyPlan(deps, added)];
   let before = 'etcd-ready';
   for (const [index, entry] of joining.entries()) {
     const known = [...members, ...joining.slice(0, index)];
-    const join = joinMember(entry.name, {
+    const join = waitForVotingMember(entry.name, {
       after: [installStepId(entry.name)],
       ask: (signal) => deps.etcdCluster([...known, entry], signal),
     });
@@ -82,6 +82,6 @@ export function nodeAddPlan(deps: InstallSite, added: readonly MachineSpec[]): P
     { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [deps.ownClock] },
     checkApi({ kube, after: [before] }),
     ...(added.length === 0 ? [] : [checkNodes({ kube, spec, machines: added, after: ['kubernetes-api', ...ends] })]),
-    ...added.flatMap(({ name }) => volumesAfterInstall(name, deps, ['nodes'])),
+    ...added.flatMap(({ name }) => checkVolumesAfterInstall(name, deps, ['nodes'])),
   ];
 }

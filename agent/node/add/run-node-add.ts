@@ -3,11 +3,11 @@ import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { parseOverrides } from '../../../installer/checks/override.ts';
-import type { InstallSite } from '../../../installer/plan/install-plan.ts';
-import { openSite } from '../../../installer/plan/install-site.ts';
+import type { InstallDeps } from '../../../installer/plan/install-plan.ts';
+import { installDeps } from '../../../installer/plan/install-site.ts';
 import { type InstallProposal, proposeInstall } from '../../../installer/plan/propose-install.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { isForLife } from '../../../rack/memory/check-settings.ts';
+import { isImmutableSetting } from '../../../rack/memory/check-settings.ts';
 import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
@@ -18,14 +18,14 @@ import { joiningRack } from './joining-rack.ts';
 import { etcdReadyPlan, nodeAddPlan } from './node-add-plan.ts';
 
 /** The operator's flags for adding machines. */
-export interface AddWish {
+export interface AddPolicy {
   readonly approval: Approval;
   /** `--override`, as typed. */
   readonly overrides: readonly string[];
   readonly discoveryTimeout: Millis;
 }
 
-export interface NodeAddOptions extends RackOptions, AddWish {}
+export interface NodeAddOptions extends RackOptions, AddPolicy {}
 
 /**
  * Installs the rack file's machines that are not installed yet, and joins them to the running cluster. Never throws.
@@ -35,7 +35,7 @@ export const runNodeAdd = (options: NodeAddOptions, ports: RackPorts): Promise<E
 
 const nodeAdd = (options: NodeAddOptions): RackJob =>
   operate({
-    isFixed: isForLife,
+    isFixed: isImmutableSetting,
     steps: async (rack) => nodeAddSteps(rack),
     propose: (rack) => proposeNodeAdd(rack, options),
   });
@@ -46,32 +46,32 @@ const nodeAdd = (options: NodeAddOptions): RackJob =>
  */
 export function nodeAddSteps(rack: OpenRack): Plan {
   if (!rack.memory.hasCluster()) throw noCluster({ rack: rack.options.rackFile.spec.name });
-  return nodeAddPlan(openSite(joiningRack(rack)), notInstalled(rack));
+  return nodeAddPlan(installDeps(joiningRack(rack)), notInstalled(rack));
 }
 
 /** Proposes adding the machines that are not installed yet, or just the one named by `only`. */
 export async function proposeNodeAdd(
   open: OpenRack,
-  wish: AddWish,
+  policy: AddPolicy,
   only?: string,
 ): Promise<InstallProposal | { readonly early: RunOutcome }> {
   const rack = joiningRack(open);
   const added = notInstalled(rack).filter(({ name }) => name === (only ?? name));
   // Do not wait for a control plane that is not being added to become a member.
-  const staysOut = new Set(
+  const excluded = new Set(
     notInstalled(rack)
       .filter((one) => !added.includes(one))
       .map(({ name }) => name),
   );
-  const narrow = (deps: InstallSite): InstallSite => ({
+  const withoutExcluded = (deps: InstallDeps): InstallDeps => ({
     ...deps,
-    spec: { ...deps.spec, machines: deps.spec.machines.filter(({ name }) => !staysOut.has(name)) },
+    spec: { ...deps.spec, machines: deps.spec.machines.filter(({ name }) => !excluded.has(name)) },
   });
   const names = added.map(({ name }) => name);
   const proposal = await proposeInstall(rack, {
-    ...wish,
-    overrides: parseOverrides({ overrides: wish.overrides, rackFile: rack.options.rackFile }),
-    planOf: (deps) => withPredecessorGates(rack, nodeAddPlan(narrow(deps), added)),
+    ...policy,
+    overrides: parseOverrides({ overrides: policy.overrides, rackFile: rack.options.rackFile }),
+    planOf: (deps) => withPredecessorGates(rack, nodeAddPlan(withoutExcluded(deps), added)),
     // An existing machine may be down. `ensureReady` below checks whether etcd can tolerate that.
     concerns: (machine) => names.includes(machine),
     done: added.length === 0 ? 'nothing to add' : `${names.join(', ')} joined the cluster`,
@@ -81,7 +81,8 @@ export async function proposeNodeAdd(
     ...proposal,
     // If the cluster cannot take the machines, fail before prompting the operator.
     ensureReady: async () =>
-      (await proposal.ensureReady?.()) ?? outcomeOf(await rack.execute(etcdReadyPlan(narrow(openSite(rack)), added))),
+      (await proposal.ensureReady?.()) ??
+      outcomeOf(await rack.execute(etcdReadyPlan(withoutExcluded(installDeps(rack)), added))),
   };
 }
 

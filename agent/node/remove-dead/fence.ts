@@ -5,7 +5,7 @@ import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
-import { switchOff } from '../../../rack/power/switch-off.ts';
+import { powerOffStep } from '../../../rack/power/switch-off.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface Fence {
   readonly gate: Gate;
 }
 
-const onAgain = defineFault<{ name: string; by: string; state: string }>('agent/on-again', {
+const poweredOnAgain = defineFault<{ name: string; by: string; state: string }>('agent/on-again', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, by, state }) => `${name} was powered off, but ${by} reports that it is ${state} again`,
@@ -28,13 +28,13 @@ const onAgain = defineFault<{ name: string; by: string; state: string }>('agent/
 
 /** Builds a fence from a power control that is known to be reachable. */
 export const fenceBy = (name: string, power: MachinePower, clock: Pick<Clock, 'monotonic'>): Fence => ({
-  step: (after) => switchOff({ name, power, how: 'hard', after, clock }),
+  step: (after) => powerOffStep({ name, power, how: 'hard', after, clock }),
   gate: {
     id: 'fenced',
     title: 'The dead machine is still powered off',
     async check(_found, signal) {
       const state = await power.status(signal);
-      return state === 'off' ? pass : stop(onAgain({ name, by: power.by, state }));
+      return state === 'off' ? pass : stop(poweredOnAgain({ name, by: power.by, state }));
     },
   },
 });
@@ -45,9 +45,9 @@ export const fenceBy = (name: string, power: MachinePower, clock: Pick<Clock, 'm
  * replacement, whose power state would be that of a different machine.
  */
 export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fence | undefined> {
-  if (!isStillMeant(rack, entry)) return undefined;
+  if (!identifiesInstalledMachine(rack, entry)) return undefined;
   const power = await rack.power(entry);
-  if (power === undefined || power.isBlind) return undefined;
+  if (power === undefined || power.isWakeOnly) return undefined;
   return power.status(rack.options.stop).then(
     () => fenceBy(entry.name, power, rack.ports.clock),
     (thrown: unknown) => {
@@ -59,7 +59,7 @@ export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fen
 }
 
 /** Whether the entry still identifies the machine that was installed, or partly removed, under its name. */
-export function isStillMeant(
+export function identifiesInstalledMachine(
   { memory, watch }: Pick<OpenRack, 'memory' | 'watch'>,
   { name, mac, uuid }: MachineSpec,
 ): boolean {

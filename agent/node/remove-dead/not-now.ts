@@ -1,6 +1,6 @@
 import { defineFault } from '../../../core/fault.ts';
 
-export const notNow = defineFault<{ name: string; why: string }>('installer/not-to-be-removed-now', {
+export const removalBlocked = defineFault<{ name: string; why: string }>('installer/not-to-be-removed-now', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, why }) => `Cannot remove ${name} from the cluster now: ${why}`,

@@ -6,7 +6,7 @@ import { minutes } from '../../../core/values/millis.ts';
  * not network-booted until the operator confirms that its disk is wiped. Runs before removal from etcd and Kubernetes,
  * so that the machine cannot return unnoticed.
  */
-export function noteRemoved(
+export function quarantineMachine(
   name: string,
   { isNoted, note, after }: { isNoted: () => boolean; note: () => Promise<void>; after: readonly string[] },
 ): Step {

@@ -3,9 +3,9 @@ import { Fault } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { healthySpec, observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
-import { isMeant } from '../../../rack/machines/choosing/resolve-machines.ts';
+import { matchesEntry } from '../../../rack/machines/choosing/resolve-machines.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { proveSilent } from './prove-silent.ts';
+import { confirmUnreachable } from './prove-silent.ts';
 
 const [entry] = healthySpec.machines;
 const { signal } = new AbortController();
@@ -26,9 +26,9 @@ function listening(
   const clock = new VirtualClock();
   const world = { answer: first, ready };
   const asked = new Set<string>();
-  const step = proveSilent({
+  const step = confirmUnreachable({
     name: 'cp-1',
-    isIt: (identity) => isMeant(entry!, identity),
+    isIt: (identity) => matchesEntry(entry!, identity),
     addresses: () => ['10.0.0.11', '10.0.0.101'],
     look: async (address) => {
       asked.add(address);
@@ -52,7 +52,7 @@ function listening(
   return { world, clock, asked, check: () => step.check(never, signal) };
 }
 
-describe('proveSilent', () => {
+describe('confirmUnreachable', () => {
   it.each(['Unknown', 'none'] as const)(
     'is done after one minute unreachable, with Ready=%s in Kubernetes',
     async (ready) => {

@@ -5,10 +5,10 @@ import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import type { Look } from '../../../rack/machines/choosing/find-machine.ts';
+import type { InspectAddress } from '../../../rack/machines/choosing/find-machine.ts';
 import type { Identity } from '../../../rack/machines/choosing/resolve-machines.ts';
 
-const notSilent = defineFault<{ name: string; why: string }>('installer/not-silent', {
+const stillAlive = defineFault<{ name: string; why: string }>('installer/not-silent', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, why }) => `${name} is not dead: ${why}`,
@@ -18,21 +18,21 @@ const notSilent = defineFault<{ name: string; why: string }>('installer/not-sile
 });
 
 /** Long enough for a reboot or a network switch restart. Kubernetes notices a lost node after 40 to 50 s. */
-const silentSpan: Millis = seconds(60);
+const unreachablePeriod: Millis = seconds(60);
 /**
  * How long to wait for Kubernetes to mark the node Unknown or to respond at all, and for an unidentified host at the
  * address to go away.
  */
-const patience: Millis = minutes(3);
+const uncertaintyTimeout: Millis = minutes(3);
 
-export interface ProveSilent {
+export interface ConfirmUnreachableOptions {
   /** The machine's name in the rack file. */
   readonly name: string;
   /** All addresses at which it might respond. */
   readonly addresses: () => readonly string[];
   /** Whether the responding host is this machine and not its replacement. */
   readonly isIt: (identity: Identity) => boolean;
-  readonly look: Look;
+  readonly look: InspectAddress;
   readonly kube: UseKube;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
@@ -43,14 +43,14 @@ export interface ProveSilent {
  * wait is three minutes. Unreachable does not prove dead, so this step adds to the operator's confirmation and never
  * replaces it.
  */
-export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveSilent): Step {
-  let silentSince: Millis | undefined;
-  let doubtfulSince: Millis | undefined;
-  let isKubeSilent = false;
-  const hears = async (signal: AbortSignal): Promise<string | undefined> => {
-    const doubt = await hearTalos({ name, addresses, isIt, look }, signal);
+export function confirmUnreachable({ name, addresses, isIt, look, kube, clock }: ConfirmUnreachableOptions): Step {
+  let unreachableSince: Millis | undefined;
+  let uncertainSince: Millis | undefined;
+  let isKubeUnreachable = false;
+  const findSignOfLife = async (signal: AbortSignal): Promise<string | undefined> => {
+    const doubt = await probeAddresses({ name, addresses, isIt, look }, signal);
     if (doubt !== undefined) return doubt;
-    isKubeSilent = false;
+    isKubeUnreachable = false;
     return kube(async (client) => {
       const node = await nodeOf(name, addresses(), client, signal);
       const conditions = (node?.['status'] as NodeStatus | undefined)?.conditions ?? [];
@@ -59,7 +59,7 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
       return ready === undefined || ready.status === 'Unknown' ? undefined : stillReports(name, node);
     }).catch((thrown: unknown) => {
       if (faultFrom(thrown).kind !== 'environment') throw thrown;
-      isKubeSilent = true;
+      isKubeUnreachable = true;
       return undefined;
     });
   };
@@ -70,19 +70,19 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
     after: [],
     timeout: minutes(10),
     async check(_past, signal) {
-      const why = await hears(signal);
+      const why = await findSignOfLife(signal);
       const now = clock.monotonic();
       if (why !== undefined) {
-        silentSince = undefined;
-        doubtfulSince ??= now;
-        if (now - doubtfulSince >= patience) throw notSilent({ name, why });
+        unreachableSince = undefined;
+        uncertainSince ??= now;
+        if (now - uncertainSince >= uncertaintyTimeout) throw stillAlive({ name, why });
         return blocked(why);
       }
-      doubtfulSince = undefined;
-      silentSince ??= now;
-      if (now - silentSince >= (isKubeSilent ? patience : silentSpan)) return done;
+      uncertainSince = undefined;
+      unreachableSince ??= now;
+      if (now - unreachableSince >= (isKubeUnreachable ? uncertaintyTimeout : unreachablePeriod)) return done;
       return blocked(
-        isKubeSilent
+        isKubeUnreachable
           ? 'is unreachable, and the Kubernetes API is too; watching for 3 minutes'
           : 'is unreachable; watching for 1 minute',
       );
@@ -90,31 +90,34 @@ export function proveSilent({ name, addresses, isIt, look, kube, clock }: ProveS
   };
 }
 
-type Listening = Omit<ProveSilent, 'kube' | 'clock'>;
+type ProbeOptions = Omit<ConfirmUnreachableOptions, 'kube' | 'clock'>;
 
 /**
  * Rechecks that the machine is unreachable. The backup between the first check and the steps that rely on it can take
  * minutes.
  */
-export const stillSilentGate = (listening: Listening): Gate => ({
+export const stillUnreachableGate = (probe: ProbeOptions): Gate => ({
   id: 'still-silent',
   title: 'The dead machine is still unreachable',
   isFinal: true,
   async check(_found, signal) {
-    const doubt = await hearTalos(listening, signal);
+    const doubt = await probeAddresses(probe, signal);
     return doubt === undefined ? pass : wait(doubt);
   },
 });
 
 /** Throws if the machine responds. Returns a reason if a host responds that cannot be identified. */
-async function hearTalos({ name, addresses, isIt, look }: Listening, signal: AbortSignal): Promise<string | undefined> {
+async function probeAddresses(
+  { name, addresses, isIt, look }: ProbeOptions,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   for (const address of addresses()) {
     const answer = await look(address, signal).catch((thrown: unknown) => faultFrom(thrown));
     if ('mode' in answer) {
       const macs = answer.links.filter(({ isPhysical }) => isPhysical).map(({ mac }) => mac);
       const { uuid } = answer;
       if (!isIt({ macs, ...(uuid === undefined ? {} : { uuid }) })) continue;
-      throw notSilent({ name, why: `Talos responds at ${address} (stage: ${answer.stage})` });
+      throw stillAlive({ name, why: `Talos responds at ${address} (stage: ${answer.stage})` });
     }
     if (answer.kind === 'bug') throw answer;
     if (answer.code !== 'talos/unreachable') return answer.message;

@@ -1,20 +1,20 @@
 import type { Machine } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { removeMember } from '../../../rack/access/remove-member.ts';
-import { type Identity, isMeant, resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
+import { type Identity, matchesEntry, resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
 import { macsToHold } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { backupSite } from '../../etcd/backup/backup-site.ts';
+import { backupDeps } from '../../etcd/backup/backup-site.ts';
 import type { Fence } from './fence.ts';
-import { notNow } from './not-now.ts';
-import type { RemoveDeadSite } from './remove-dead-plan.ts';
+import { removalBlocked } from './not-now.ts';
+import type { RemoveDeadDeps } from './remove-dead-plan.ts';
 
 /** Builds the dependencies for removing an unreachable machine from the rest of its cluster. */
-export function removeDeadSite(
+export function removeDeadDeps(
   rack: OpenRack,
   entry: MachineSpec,
-  { isKubeThere, fence }: { readonly isKubeThere: boolean; readonly fence?: Fence | undefined },
-): RemoveDeadSite {
+  { isKubeReachable, fence }: { readonly isKubeReachable: boolean; readonly fence?: Fence | undefined },
+): RemoveDeadDeps {
   const { memory, watch, ports, cluster, claim, options } = rack;
   const { name } = entry;
   const { spec } = options.rackFile;
@@ -22,7 +22,7 @@ export function removeDeadSite(
   const installed = () => memory.installOf(name).macs;
   // Match by the MAC addresses recorded at install: the rack file may already describe the replacement.
   const isIt = (identity: Identity) =>
-    installed().length === 0 ? isMeant(entry, identity) : identity.macs.some((mac) => installed().includes(mac));
+    installed().length === 0 ? matchesEntry(entry, identity) : identity.macs.some((mac) => installed().includes(mac));
   const machines = (): readonly Machine[] => {
     if (installed().length > 0) return [...watch.rack().machines.values()].filter(isIt);
     const resolution = resolveMachine(entry, spec, watch.rack());
@@ -38,7 +38,7 @@ export function removeDeadSite(
       kube: cluster.kube,
       clock: ports.clock,
     },
-    backup: backupSite(rack, [name]),
+    backup: backupDeps(rack, [name]),
     removed: {
       isNoted: () => !memory.installOf(name).isBegun && memory.removedMachines().some((one) => one.name === name),
       async note() {
@@ -47,15 +47,15 @@ export function removeDeadSite(
         const own = installed().length > 0 ? installed() : [entry.mac ?? ''];
         const macs = [...new Set([...own, ...machines().flatMap((one) => one.macs)])].filter((mac) => mac !== '');
         // Without a MAC address the machine could not be held if it returns.
-        if (macs.length === 0) throw notNow({ name, why: 'none of its MAC addresses is known' });
-        await memory.keepRemoval(name, macsToHold(macs, memory.removedMachines()));
+        if (macs.length === 0) throw removalBlocked({ name, why: 'none of its MAC addresses is known' });
+        await memory.recordRemoval(name, macsToHold(macs, memory.removedMachines()));
       },
     },
     etcd: {
       ask: (signal) => cluster.etcdCluster(others, signal),
       leave: ({ id }, signal) => removeMember(id, { by: others, talos: cluster.talos, signal }),
     },
-    kube: isKubeThere ? cluster.kube : undefined,
+    kube: isKubeReachable ? cluster.kube : undefined,
     claim,
   };
 }

@@ -2,19 +2,19 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { endingOf, isKubernetesThere } from '../../disruption/without-kubernetes.ts';
+import { isKubernetesReachable, removalOutcome } from '../../disruption/without-kubernetes.ts';
 import type { ResetOptions } from '../reset/run-reset.ts';
-import { othersWellGate } from './etcd-gates.ts';
+import { otherMembersHealthyGate } from './etcd-gates.ts';
 import { findFence } from './fence.ts';
-import { notNow } from './not-now.ts';
+import { removalBlocked } from './not-now.ts';
 import { removeDeadPlan } from './remove-dead-plan.ts';
-import { removeDeadSite } from './remove-dead-site.ts';
+import { removeDeadDeps } from './remove-dead-site.ts';
 
 /**
  * Removes a permanently dead machine from the cluster, after which it can be deleted from the rack file. Never throws.
@@ -26,7 +26,7 @@ const removeDead = ({ rackFile, machine: name, approval }: ResetOptions): RackJo
   operate({
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: rackFile.spec.name });
-      return removeDeadPlan(removeDeadSite(rack, ensureMachine(rackFile.spec, name), { isKubeThere: true }));
+      return removeDeadPlan(removeDeadDeps(rack, ensureMachine(rackFile.spec, name), { isKubeReachable: true }));
     },
     propose: (rack) => proposeRemoveDead(rack, ensureMachine(rackFile.spec, name), { approval }),
   });
@@ -42,9 +42,9 @@ export async function proposeRemoveDead(
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const { emit, stop, rackFile, gateOverrides } = rack.options;
   const { name } = entry;
-  const isKubeThere = await isKubernetesThere(rack);
+  const isKubeReachable = await isKubernetesReachable(rack);
   const fence = await findFence(rack, entry);
-  const planNow = () => removeDeadPlan(removeDeadSite(rack, entry, { isKubeThere, fence }));
+  const planNow = () => removeDeadPlan(removeDeadDeps(rack, entry, { isKubeReachable, fence }));
   const plan = planNow();
   const spec = { ...rackFile.spec, machines: [entry] };
   const view = await viewPlan(
@@ -57,27 +57,27 @@ export async function proposeRemoveDead(
       // Check etcd first: without quorum, Kubernetes is unreachable too.
       const leave = plan.find(({ id }) => id === `leave-etcd/${name}`);
       const leaving = await leave?.check({ uncertain: false, confirmed: false }, stop);
-      if (leaving?.kind === 'blocked') throw notNow({ name, why: leaving.reason });
-      const othersWell = othersWellGate(name, removeDeadSite(rack, entry, { isKubeThere }).etcd.ask);
+      if (leaving?.kind === 'blocked') throw removalBlocked({ name, why: leaving.reason });
+      const othersWell = otherMembersHealthyGate(name, removeDeadDeps(rack, entry, { isKubeReachable }).etcd.ask);
       const answer = gateOverrides?.has(othersWell.id) ? undefined : await othersWell.check(undefined, stop);
       if (answer?.kind === 'stop') throw answer.fault;
       return outcomeOf(await rack.execute(plan.filter(({ id }) => id === `silent/${name}`)));
     },
     ask() {
-      if (fence !== undefined) return askApproval(view, [], approval);
-      emit({ type: 'plan.doubted', reason: onlyAPerson(name) });
-      return askApproval(view, [name], approval, 'permanently removes');
+      if (fence !== undefined) return requestApproval(view, [], approval);
+      emit({ type: 'plan.doubted', reason: unfencedWarning(name) });
+      return requestApproval(view, [name], approval, 'permanently removes');
     },
     assumed: 'flags',
     // A fresh plan confirms unreachability again, because the prompt may have been open for a long time.
     plan: planNow,
-    ...endingOf(rack, {
+    ...removalOutcome(rack, {
       name,
       what: `${name} was removed from the cluster; its disk was not touched, so wipe it before reuse`,
-      isKubeThere,
+      isKubeReachable,
     }),
   };
 }
 
-const onlyAPerson = (name: string) =>
+const unfencedWarning = (name: string) =>
   `Cannot verify that ${name} is powered off and will stay off: make sure of that yourself. If it is still running, its pods run twice and may write to the same volumes.`;

@@ -1,11 +1,11 @@
-import { findLinstor, readStorage, readWishedCopies } from '../../../cluster/index.ts';
+import { findLinstor, readDesiredReplicas, readStorage } from '../../../cluster/index.ts';
 import { defineFault } from '../../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { describeEvacuation, reasonsNotToEvacuate } from './judge-copies.ts';
+import { describeEvacuation, evacuationBlockers } from './judge-copies.ts';
 
-const copiesLeft = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-left', {
+const replicasLeft = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-left', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) => `Cannot move all volumes off ${name}: ${reasons.join('; ')}`,
@@ -30,13 +30,13 @@ export const evacuateNode = (name: string, kube: UseKube, after: readonly string
     const left = describeEvacuation(reading, name);
     if (left === undefined) return done;
     if (reading.nodes.some((node) => node.name === name && node.flags.includes('EVACUATE'))) return blocked(left);
-    const reasons = reasonsNotToEvacuate(reading, name, await kube((client) => readWishedCopies(client, signal)));
-    if (reasons.length > 0) throw copiesLeft({ name, reasons });
+    const reasons = evacuationBlockers(reading, name, await kube((client) => readDesiredReplicas(client, signal)));
+    if (reasons.length > 0) throw replicasLeft({ name, reasons });
     return todo(left);
   },
   async apply(_found, signal) {
     const warnings = await kube(async (client) => (await findLinstor(client, signal))?.evacuate(name));
     const reasons = (warnings ?? []).filter((warning) => warning.includes('cannot be evacuated'));
-    if (reasons.length > 0) throw copiesLeft({ name, reasons });
+    if (reasons.length > 0) throw replicasLeft({ name, reasons });
   },
 });

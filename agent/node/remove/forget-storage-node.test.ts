@@ -3,7 +3,7 @@ import type { StorageReading } from '../../../cluster/index.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { linstorReading } from '../../../test/recorded/recorded-storage.ts';
-import { forgetStorageNode } from './forget-storage-node.ts';
+import { declareNodeLost } from './forget-storage-node.ts';
 
 const online = linstorReading('view-resources-2-plus-tiebreaker');
 const offline = {
@@ -15,7 +15,7 @@ const offline = {
 async function verdictsOn(...readings: readonly (StorageReading | undefined)[]): Promise<string> {
   const kinds: string[] = [];
   const kube = (async () => readings[kinds.length]) as UseKube;
-  const step = forgetStorageNode('n1', kube, { monotonic: () => seconds(15 * kinds.length) });
+  const step = declareNodeLost('n1', kube, { monotonic: () => seconds(15 * kinds.length) });
   while (kinds.length < readings.length) kinds.push((await step.check({} as never, new AbortController().signal)).kind);
   return kinds.join(' ');
 }

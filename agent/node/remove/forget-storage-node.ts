@@ -5,11 +5,11 @@ import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { cutShowsWithin } from '../../disruption/volumes/judge-going-down.ts';
-import { reasonsNotToLose } from './judge-copies.ts';
-import { snapshotsAtStake } from './left-behind.ts';
+import { disconnectDetectionTime } from '../../disruption/volumes/judge-going-down.ts';
+import { nodeLostBlockers } from './judge-copies.ts';
+import { snapshotsAtRisk } from './left-behind.ts';
 
-const stillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-needed', {
+const replicasStillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-needed', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) => `The disks of ${name} may hold the only copy of some data: ${reasons.join('; ')}`,
@@ -23,27 +23,27 @@ const stillNeeded = defineFault<{ name: string; reasons: readonly string[] }>('a
  * Step that declares a node lost in LINSTOR, once all its volumes have been healthy without it for 25 s. Fault
  * `agent/copies-needed`.
  */
-export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock, 'monotonic'>): Step {
-  let wholeSince: Millis | undefined;
+export function declareNodeLost(name: string, kube: UseKube, clock: Pick<Clock, 'monotonic'>): Step {
+  let healthySince: Millis | undefined;
   return {
     id: `forget-storage/${name}`,
     title: `Remove ${name} from LINSTOR`,
     machine: name,
     after: [],
     timeout: minutes(10),
-    gates: [snapshotsElsewhere(name, kube)],
+    gates: [snapshotsElsewhereGate(name, kube)],
     async check(_past, signal) {
-      const since = wholeSince;
-      wholeSince = undefined;
+      const since = healthySince;
+      healthySince = undefined;
       const reading = await kube((client) => readStorage(client, signal));
       if (reading === undefined || reading.nodes.length === 0) return blocked('LINSTOR lists no nodes');
       const node = reading.nodes.find((one) => one.name === name);
       if (node === undefined) return done;
       if (node.connection !== 'OFFLINE') return blocked(`LINSTOR reports it as ${node.connection}`);
-      const reasons = reasonsNotToLose(reading, name);
-      if (reasons.length > 0) throw stillNeeded({ name, reasons });
-      wholeSince = since ?? clock.monotonic();
-      return clock.monotonic() - wholeSince < cutShowsWithin
+      const reasons = nodeLostBlockers(reading, name);
+      if (reasons.length > 0) throw replicasStillNeeded({ name, reasons });
+      healthySince = since ?? clock.monotonic();
+      return clock.monotonic() - healthySince < disconnectDetectionTime
         ? blocked('checking that all volumes stay healthy without it')
         : todo('is still registered in LINSTOR');
     },
@@ -51,12 +51,12 @@ export function forgetStorageNode(name: string, kube: UseKube, clock: Pick<Clock
   };
 }
 
-const snapshotsElsewhere = (name: string, kube: UseKube): Gate => ({
+const snapshotsElsewhereGate = (name: string, kube: UseKube): Gate => ({
   id: 'snapshots-elsewhere',
   title: 'Every snapshot on the machine also exists elsewhere',
   isFinal: true,
   async check(_found, signal) {
-    const reasons = await kube((client) => snapshotsAtStake(client, name, signal));
-    return reasons.length > 0 ? stop(stillNeeded({ name, reasons })) : pass;
+    const reasons = await kube((client) => snapshotsAtRisk(client, name, signal));
+    return reasons.length > 0 ? stop(replicasStillNeeded({ name, reasons })) : pass;
   },
 });

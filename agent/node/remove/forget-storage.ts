@@ -6,30 +6,30 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
-import { backupSite } from '../../etcd/backup/backup-site.ts';
-import { forgetStorageNode } from './forget-storage-node.ts';
+import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { backupDeps } from '../../etcd/backup/backup-site.ts';
+import { declareNodeLost } from './forget-storage-node.ts';
 
 /**
  * Removes a machine that has left the cluster from LINSTOR. Returns `undefined` if there is nothing to do or Kubernetes
  * is unreachable. Fault `agent/copies-needed`.
  */
-export async function forgetStorage(
+export async function removeFromLinstor(
   rack: OpenRack,
   entry: MachineSpec,
   approval: Approval,
 ): Promise<RunOutcome | undefined> {
   const { name } = entry;
-  if (!(await isKubernetesThere(rack))) {
+  if (!(await isKubernetesReachable(rack))) {
     const reason = `Kubernetes is unreachable, so the old ${name} and its disks stay registered in LINSTOR, if that is installed.`;
     rack.options.emit({ type: 'plan.doubted', reason });
     return undefined;
   }
-  if (!(await mayBeKnown(rack, name))) return undefined;
+  if (!(await mayBeRegistered(rack, name))) return undefined;
   const plan = inSequence([
-    backUpFirst({ ...backupSite(rack, [name]), after: [] }),
-    forgetStorageNode(name, rack.cluster.kube, rack.ports.clock),
+    backupStep({ ...backupDeps(rack, [name]), after: [] }),
+    declareNodeLost(name, rack.cluster.kube, rack.ports.clock),
   ]);
   return runProposal(
     rack,
@@ -41,7 +41,7 @@ export async function forgetStorage(
  * Whether LINSTOR may still list the node. True if the controller is unreachable: it may have run on this machine, and
  * the step waits for it.
  */
-const mayBeKnown = ({ cluster, options: { stop } }: OpenRack, name: string) =>
+const mayBeRegistered = ({ cluster, options: { stop } }: OpenRack, name: string) =>
   cluster.kube(async (client) => {
     if ((await findLinstor(client, stop)) === undefined) return false;
     const nodes = (await readStorage(client, stop).catch(() => undefined))?.nodes ?? [];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { StorageReading } from '../../../cluster/index.ts';
-import { resourcesAnswer } from '../../../cluster/linstor/linstor-answers.ts';
+import { resourcesResponse } from '../../../cluster/linstor/linstor-answers.ts';
 import { storageReading } from '../../../cluster/linstor/storage-reading.ts';
 import { drbdReading, linstorAnswer, linstorReading } from '../../../test/recorded/recorded-storage.ts';
-import { describeEvacuation, reasonsNotToEvacuate, reasonsNotToLose } from './judge-copies.ts';
+import { describeEvacuation, evacuationBlockers, nodeLostBlockers } from './judge-copies.ts';
 
 const whole = linstorReading('view-resources-2-plus-tiebreaker');
 const on = (...nodes: string[]): StorageReading => ({
@@ -13,9 +13,9 @@ const on = (...nodes: string[]): StorageReading => ({
 
 describe('replicas on a node that is being removed', () => {
   it('can move if they are healthy and another pool has no replica', () => {
-    expect(reasonsNotToEvacuate(whole, 'n1', new Map())).toEqual([]);
+    expect(evacuationBlockers(whole, 'n1', new Map())).toEqual([]);
     const pools = whole.pools.map((pool) => (pool.node === 'n3' ? { ...pool, name: 'bulk' } : pool));
-    expect(reasonsNotToEvacuate({ ...whole, pools }, 'n1', new Map())).toEqual([
+    expect(evacuationBlockers({ ...whole, pools }, 'n1', new Map())).toEqual([
       'vol1 already has a replica on every node with its storage pool',
     ]);
   });
@@ -26,11 +26,11 @@ describe('replicas on a node that is being removed', () => {
   ])('can move within their failure domain, but not into one that keeps a replica (%s)', (third, reasons) => {
     const zones = new Map(Object.entries({ n1: 'a', n2: 'b', n3: third }));
     const wished = new Map([['vol1', { count: 2, hasRules: false, zones }]]);
-    expect(reasonsNotToEvacuate(whole, 'n1', wished)).toEqual(reasons);
+    expect(evacuationBlockers(whole, 'n1', wished)).toEqual(reasons);
   });
 
   it.each(['disconnected', 'syncing', 'fresh'])('cannot move while LINSTOR shows them %s', (state) => {
-    expect(reasonsNotToEvacuate(linstorReading(`view-resources-${state}`), 'n1', new Map())).toHaveLength(1);
+    expect(evacuationBlockers(linstorReading(`view-resources-${state}`), 'n1', new Map())).toHaveLength(1);
   });
 
   it('are listed with the sync progress of the new replica', () => {
@@ -42,7 +42,7 @@ describe('replicas on a node that is being removed', () => {
 
 describe('replicas on a dead node', () => {
   it('can be discarded if the remaining replicas are healthy and have quorum', () => {
-    expect([whole, drbdReading('04')].flatMap((reading) => reasonsNotToLose(reading, 'n1'))).toEqual([]);
+    expect([whole, drbdReading('04')].flatMap((reading) => nodeLostBlockers(reading, 'n1'))).toEqual([]);
   });
 
   // The scores are DRBD's promotion scores in recordings 09 and 06.
@@ -52,8 +52,8 @@ describe('replicas on a dead node', () => {
   ])('can be discarded with one replica left only if DRBD would promote it (score %i)', (score, reasons) => {
     const told = JSON.stringify(linstorAnswer('view-resources-2-plus-tiebreaker'));
     const scored: unknown = JSON.parse(told.replaceAll('"connections"', `"promotion_score":${score},"connections"`));
-    const { replicas } = storageReading({ nodes: [], pools: [], resources: resourcesAnswer.parse(scored) });
-    expect(reasonsNotToLose({ ...whole, replicas }, 'n1')).toEqual(reasons);
+    const { replicas } = storageReading({ nodes: [], pools: [], resources: resourcesResponse.parse(scored) });
+    expect(nodeLostBlockers({ ...whole, replicas }, 'n1')).toEqual(reasons);
   });
 
   it.each([
@@ -62,6 +62,6 @@ describe('replicas on a dead node', () => {
     [linstorReading('view-resources-syncing'), /is marked DISK_ADD/],
     [drbdReading('06'), /says of/],
   ])('are kept if they may be the last UpToDate ones (%#)', (reading, why) => {
-    expect(reasonsNotToLose(reading, 'n1').join()).toMatch(why);
+    expect(nodeLostBlockers(reading, 'n1').join()).toMatch(why);
   });
 });

@@ -1,40 +1,40 @@
-import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
+import type { DesiredReplicas, StorageReading } from '../../../cluster/index.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
-import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
-import { isApart } from '../../storage/repair/plan-copies.ts';
+import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-troubles.ts';
+import { isInOtherFailureDomain } from '../../storage/repair/plan-copies.ts';
 
 /** Returns the resources with a diskful replica on the node. Diskless clients and tie-breakers hold no data. */
-const copiesOn = (reading: StorageReading, name: string) =>
+const diskfulResourcesOn = (reading: StorageReading, name: string) =>
   resourcesOn(reading, name).filter(([, replicas]) =>
     replicas.some(({ node, isDiskless }) => node === name && !isDiskless),
   );
 
 /** Returns one reason for each replica on a running node that cannot be recreated elsewhere. */
-export const reasonsNotToEvacuate = (
+export const evacuationBlockers = (
   reading: StorageReading,
   name: string,
-  wished: ReadonlyMap<string, WishedCopies>,
+  wished: ReadonlyMap<string, DesiredReplicas>,
 ): readonly string[] =>
-  copiesOn(reading, name).flatMap(([resource, replicas]) => {
+  diskfulResourcesOn(reading, name).flatMap(([resource, replicas]) => {
     if (replicas.some(({ hasDrbd }) => !hasDrbd)) return [`${resource} is a local volume and is not replicated`];
-    const [trouble] = resourceTroubles(replicas, reading.nodes);
+    const [trouble] = drbdResourceProblems(replicas, reading.nodes);
     if (trouble !== undefined) return [`${resource}: ${trouble}`];
     const copies = replicas.filter(({ isDiskless }) => !isDiskless);
     const places = reading.pools
-      .filter((pool) => pool.problems.length + nodeTroubles(pool.node, reading.nodes).length === 0)
+      .filter((pool) => pool.problems.length + linstorNodeProblems(pool.node, reading.nodes).length === 0)
       .filter((pool) => copies.some(({ volumes }) => volumes[0]?.pool === pool.name))
       .filter((pool) => copies.every(({ node }) => node !== pool.node));
     if (places.length === 0) return [`${resource} already has a replica on every node with its storage pool`];
     const staying = copies.filter(({ node }) => node !== name);
-    return places.some((pool) => isApart(pool, staying, wished.get(resource)?.zones))
+    return places.some((pool) => isInOtherFailureDomain(pool, staying, wished.get(resource)?.zones))
       ? []
       : [`${resource} already has a replica in every failure domain with a pool for it`];
   });
 
 /** Returns one reason for each replica on a lost node that may still be needed. */
-export const reasonsNotToLose = (reading: StorageReading, name: string): readonly string[] =>
-  copiesOn(reading, name).flatMap(([resource, replicas]) => {
+export const nodeLostBlockers = (reading: StorageReading, name: string): readonly string[] =>
+  diskfulResourcesOn(reading, name).flatMap(([resource, replicas]) => {
     const left = replicas.filter(({ node }) => node !== name);
     if (left.every(({ isDiskless, hasDrbd }) => isDiskless || !hasDrbd))
       return [`${resource} has its only replica there`];
@@ -44,7 +44,7 @@ export const reasonsNotToLose = (reading: StorageReading, name: string): readonl
     // A tie-breaker has no data, so it cannot tell the remaining replica that it is outdated.
     if (left.every(({ isDiskless, isUnusable }) => isDiskless || isUnusable))
       return [`DRBD will not promote the remaining replicas of ${resource}, which may be outdated`];
-    return resourceTroubles(left, reading.nodes)
+    return drbdResourceProblems(left, reading.nodes)
       .slice(0, 1)
       .map((trouble) => `${resource}: ${trouble}`);
   });

@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
 import { localVolume } from '../../../test/fakes/local-volume.ts';
-import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
-import { forgetStorage } from './forget-storage.ts';
+import { removeFromLinstor } from './forget-storage.ts';
 import { leaveCluster } from './run-remove.ts';
 
 /** Four running workers. node-1, node-2 and node-3 hold the volume `orders`. */
-async function withPools(): Promise<MortalRack> {
+async function withPools(): Promise<InMemoryRack> {
   const rack = await withDeadWorker();
   rack.machines.boot(rack.machine('node-1'));
   return rack;
@@ -14,7 +14,7 @@ async function withPools(): Promise<MortalRack> {
 
 describe('a running machine is not removed', () => {
   it('or drained if it has a volume in a local pool', async () => {
-    const rack = await MortalRack.start();
+    const rack = await InMemoryRack.start();
     const steps: string[] = [];
     rack.kubernetes.objects.push(localVolume('orders', 'node-1'));
     expect(await rack.run(leaveCluster, 'node-1', (step) => void steps.push(step))).toBe('agent/data-left-behind');
@@ -51,6 +51,6 @@ it.each([
   const { snapshots, pools } = rack.kubernetes.linstor;
   snapshots.push({ name: 'friday', resource_name: 'orders', ...snapshot });
   await rack.run(leaveCluster, 'node-1');
-  expect(await rack.run((open, entry, { approval }) => forgetStorage(open, entry, approval), 'node-1')).toBe(end);
+  expect(await rack.run((open, entry, { approval }) => removeFromLinstor(open, entry, approval), 'node-1')).toBe(end);
   expect(pools.nodes().includes('node-1')).toBe(end !== 'done');
 });

@@ -4,7 +4,7 @@ import { type Gate, stop, wait } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
 
-export const leftBehind = defineFault<{ name: string; reasons: readonly string[] }>('agent/data-left-behind', {
+export const dataLeftBehind = defineFault<{ name: string; reasons: readonly string[] }>('agent/data-left-behind', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) => `Removing ${name} would lose data: ${reasons.join('; ')}`,
@@ -14,7 +14,7 @@ export const leftBehind = defineFault<{ name: string; reasons: readonly string[]
 });
 
 /** Returns one reason for each snapshot that would be lost with the node. */
-export const snapshotsAtStake = async (client: KubeClient, name: string, signal: AbortSignal) =>
+export const snapshotsAtRisk = async (client: KubeClient, name: string, signal: AbortSignal) =>
   (await readLoneSnapshots(client, name, signal)).map((one) => `snapshot ${one} has its only copy there`);
 
 /** Returns one reason for each local volume or snapshot that an evacuation cannot move off the node. */
@@ -24,14 +24,14 @@ export const readUnmovable = async (
   signal: AbortSignal,
 ): Promise<readonly string[]> => [
   ...(await readLocalVolumes(client, name, signal)).map((one) => `${one} is a local volume and is not replicated`),
-  ...(await snapshotsAtStake(client, name, signal)),
+  ...(await snapshotsAtRisk(client, name, signal)),
 ];
 
 /**
  * Tightens the reset's DRBD gate for a machine that will not return: no replica may remain on it, even if others are
  * UpToDate. LINSTOR may have been unreachable when the removal started, or may have placed a new volume there since.
  */
-export const afterEvacuation = (name: string, kube: UseKube, copies: Gate): Gate => ({
+export const evacuatedGate = (name: string, kube: UseKube, copies: Gate): Gate => ({
   ...copies,
   title: 'No volumes remain on the machine',
   async check(found, signal) {
@@ -41,6 +41,6 @@ export const afterEvacuation = (name: string, kube: UseKube, copies: Gate): Gate
     if (reading?.nodes.length === 0) return wait('LINSTOR lists no nodes');
     const parts = reading === undefined ? [] : resourcesOn(reading, name);
     const reasons = [...unmovable, ...parts.map(([resource]) => `${resource} has not been evacuated`)];
-    return reasons.length > 0 ? stop(leftBehind({ name, reasons })) : copies.check(found, signal);
+    return reasons.length > 0 ? stop(dataLeftBehind({ name, reasons })) : copies.check(found, signal);
   },
 });

@@ -10,18 +10,18 @@ import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { drainNode } from '../../disruption/drain/drain-node.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
-import { backupSite } from '../../etcd/backup/backup-site.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { backupDeps } from '../../etcd/backup/backup-site.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
 import { isOtherMachine } from '../replace/judge-slot.ts';
 import { isRemoved, slotOf } from '../replace/slot-of.ts';
 import { cordonNode } from '../reset/leave-kubernetes.ts';
 import { proposeReset, type ResetOptions, resetSteps } from '../reset/run-reset.ts';
 import { evacuateNode } from './evacuate-node.ts';
-import { forgetEndpoint } from './forget-endpoint.ts';
-import { forgetStorage } from './forget-storage.ts';
-import { reasonsNotToLose } from './judge-copies.ts';
-import { afterEvacuation, leftBehind, readUnmovable } from './left-behind.ts';
+import { removeTalosconfigEndpoint } from './forget-endpoint.ts';
+import { removeFromLinstor } from './forget-storage.ts';
+import { nodeLostBlockers } from './judge-copies.ts';
+import { dataLeftBehind, evacuatedGate, readUnmovable } from './left-behind.ts';
 
 /**
  * Permanently removes a machine from etcd, Kubernetes, LINSTOR and the talosconfig, after which it can be deleted from
@@ -44,10 +44,10 @@ const remove = (options: ResetOptions): RackJob => {
 async function removeMachine(rack: OpenRack, entry: MachineSpec, options: ResetOptions): Promise<RunOutcome> {
   const outcome = await leaveCluster(rack, entry, options);
   if (outcome.kind !== 'done') return outcome;
-  const early = outcomeOf(await rack.execute([forgetEndpoint(rack, entry)]));
+  const early = outcomeOf(await rack.execute([removeTalosconfigEndpoint(rack, entry)]));
   if (early !== undefined) return early;
   const done = `${outcome.what}. Delete ${entry.name} from the rack file`;
-  const forgotten = await forgetStorage(rack, entry, options.approval);
+  const forgotten = await removeFromLinstor(rack, entry, options.approval);
   return forgotten === undefined || forgotten.kind === 'done' ? { ...outcome, what: done } : forgotten;
 }
 
@@ -60,19 +60,21 @@ export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: 
   const { stop, emit } = options;
   const slot = slotOf(rack, entry);
   // A waiting replacement says nothing about the machine that has this name in the cluster.
-  const isSuccessor = (slot.past.isConfirmed || isRemoved(rack, name)) && isOtherMachine(slot);
-  const seen = isSuccessor
+  const isReplacement = (slot.past.isConfirmed || isRemoved(rack, name)) && isOtherMachine(slot);
+  const seen = isReplacement
     ? undefined
     : await machineFinder({ ...options.rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
-  const { storage, unmovable = [] } = (await lookAtStorage(rack, name)) ?? {};
-  if (seen?.mode === 'configured' && unmovable.length > 0) throw leftBehind({ name, reasons: unmovable });
+  const { storage, unmovable = [] } = (await inspectStorage(rack, name)) ?? {};
+  if (seen?.mode === 'configured' && unmovable.length > 0) throw dataLeftBehind({ name, reasons: unmovable });
   if (seen?.mode === 'configured' && storage?.replicas.some(({ node }) => node === name) === true) {
     const moved = await evacuate(rack, entry, options);
     if (moved.kind !== 'done') return moved;
   } else
-    for (const reason of [...(storage === undefined ? [] : reasonsNotToLose(storage, name)), ...unmovable])
+    for (const reason of [...(storage === undefined ? [] : nodeLostBlockers(storage, name)), ...unmovable])
       emit({ type: 'plan.doubted', reason: `Keep the disks of ${name}: ${reason}.` });
-  return seen === undefined ? runProposal(rack, await proposeRemoveDead(rack, entry, options)) : resetIt(rack, options);
+  return seen === undefined
+    ? runProposal(rack, await proposeRemoveDead(rack, entry, options))
+    : resetEvacuated(rack, options);
 }
 
 /** Drains the node, then evacuates its replicas. Pods go first because a volume in use cannot leave the node. */
@@ -81,7 +83,7 @@ async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: 
   const { claim, cluster, journal } = rack;
   const cordon = { ...cordonNode(entry, cluster.kube), after: [claim.step.id] };
   const drain = drainNode(name, cluster.kube, [cordon.id]);
-  const saved = backUpFirst({ ...backupSite(rack), after: [drain.id] });
+  const saved = backupStep({ ...backupDeps(rack), after: [drain.id] });
   const move = { ...evacuateNode(name, cluster.kube, [saved.id]), gates: [claim.gate] };
   return runProposal(rack, {
     ...(await proposeSteps(rack, [claim.step, cordon, drain, saved, move], {
@@ -93,9 +95,9 @@ async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: 
   });
 }
 
-async function resetIt(rack: OpenRack, options: ResetOptions): Promise<RunOutcome> {
+async function resetEvacuated(rack: OpenRack, options: ResetOptions): Promise<RunOutcome> {
   const proposal = await proposeReset(rack, options, (copies) =>
-    afterEvacuation(options.machine, rack.cluster.kube, copies),
+    evacuatedGate(options.machine, rack.cluster.kube, copies),
   );
   return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
 }
@@ -104,7 +106,7 @@ async function resetIt(rack: OpenRack, options: ResetOptions): Promise<RunOutcom
  * Reads the node's storage state. Returns `undefined` if Kubernetes is unreachable; the reset then checks the machine's
  * own DRBD devices before wiping.
  */
-const lookAtStorage = ({ cluster, options }: OpenRack, name: string) =>
+const inspectStorage = ({ cluster, options }: OpenRack, name: string) =>
   cluster
     .kube(async (client) => ({
       storage: await readStorage(client, options.stop),

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { askGates } from '../../../core/plan/gate.ts';
+import { evaluateGates } from '../../../core/plan/gate.ts';
 import { done } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { installStepId } from '../../../rack/memory/machine-past.ts';
-import { type MortalCommand, MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
 import { leaveCluster } from '../remove/run-remove.ts';
 import { withPredecessorGates } from '../returned/predecessor-gate.ts';
@@ -27,7 +27,7 @@ const reached = new Set<string>();
 
 /** Runs `node replace`. Of the install, only the gates are real. */
 const replaceOn =
-  (rack: MortalRack, twins: string[]): MortalCommand =>
+  (rack: InMemoryRack, twins: string[]): InMemoryCommand =>
   async (open, entry, wish) => {
     const { name } = entry;
     const early = await vacateSlot(open, entry, wish);
@@ -37,7 +37,7 @@ const replaceOn =
       etcdHealthGate({ what: name, ask: (signal) => open.cluster.etcdCluster(members, signal), clock: rack.clock }),
     ];
     const step = { id: installStepId(name), title: '', after: [], timeout: minutes(1), check: async () => done, gates };
-    const answer = await askGates(withPredecessorGates(open, [step])[0]?.gates ?? [], undefined, wish.stop);
+    const answer = await evaluateGates(withPredecessorGates(open, [step])[0]?.gates ?? [], undefined, wish.stop);
     if (answer.kind === 'stop') throw answer.fault;
     if (answer.kind === 'wait') return { kind: 'interrupted' };
     // A machine that is off and not quarantined could return unnoticed.
@@ -49,7 +49,7 @@ const replaceOn =
   };
 
 async function live(controlPlanes: number, turns: readonly Turn[]): Promise<void> {
-  const rack = await MortalRack.start({ controlPlanes });
+  const rack = await InMemoryRack.start({ controlPlanes });
   const { machines } = rack;
   const befall = (what: string, name: string) => {
     for (const one of machines.all.filter(({ config }) => config?.name === name))
@@ -60,7 +60,7 @@ async function live(controlPlanes: number, turns: readonly Turn[]): Promise<void
     befall(what, name);
     if (what === 'dies' || what === 'returns') continue;
     const isRemoval = what.endsWith('remove');
-    if (!isRemoval && rack.machine(name).config !== undefined) rack.putSpareInto(name);
+    if (!isRemoval && rack.machine(name).config !== undefined) rack.assignSpare(name);
     const wipes = () => machines.all.filter((one) => !isRemoval || one !== rack.machine(name)).map((one) => one.wipes);
     const before = { wipes: wipes(), members: machines.etcd.listed.filter(({ hostname }) => hostname !== name) };
     const twins: string[] = [];
@@ -71,10 +71,10 @@ async function live(controlPlanes: number, turns: readonly Turn[]): Promise<void
     });
     reached.add(outcome);
     if (rack.machine(name).wipes > 0) reached.add('wiped');
-    const { rashRemovals, usurpations, listed } = machines.etcd;
-    expect({ rashRemovals, usurpations, twins, wipes: wipes() }).toEqual({
-      rashRemovals: 0,
-      usurpations: 0,
+    const { unsafeRemovals, replacedMembers, listed } = machines.etcd;
+    expect({ unsafeRemovals, replacedMembers, twins, wipes: wipes() }).toEqual({
+      unsafeRemovals: 0,
+      replacedMembers: 0,
       twins: [],
       wipes: before.wipes,
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isToBeRemoved, type Slot } from './judge-slot.ts';
+import { needsRemoval, type Slot } from './judge-slot.ts';
 
 const old = '3c:ec:ef:00:00:01';
 const fresh = '3c:ec:ef:00:00:02';
@@ -12,7 +12,7 @@ const slot = (change: Partial<Slot>): Slot => ({
   ...change,
 });
 
-describe('isToBeRemoved', () => {
+describe('needsRemoval', () => {
   it.each<[string, boolean, Partial<Slot>]>([
     ['it is installed and unreachable', true, {}],
     ['it is installed and reachable', false, { isAlive: true }],
@@ -38,6 +38,6 @@ describe('isToBeRemoved', () => {
       { past: { isUncertain: false, isConfirmed: false, macs: [] } },
     ],
   ])('%s: %s', (_when, expected, change) => {
-    expect(isToBeRemoved(slot(change))).toBe(expected);
+    expect(needsRemoval(slot(change))).toBe(expected);
   });
 });

@@ -1,12 +1,12 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
-import type { MachinePast } from '../../../rack/memory/machine-past.ts';
+import type { MachineHistory } from '../../../rack/memory/machine-past.ts';
 
 /** What is known about a slot: a machine name in the cluster, and the hardware that fills it. */
 export interface Slot {
   readonly entry: Pick<MachineSpec, 'mac' | 'uuid'>;
   /** The last install under this name. */
-  readonly past: Pick<MachinePast, 'isUncertain' | 'isConfirmed' | 'macs'>;
+  readonly past: Pick<MachineHistory, 'isUncertain' | 'isConfirmed' | 'macs'>;
   /** The UUID of the machine installed last, if it was observed. */
   readonly uuid: string | undefined;
   /** The machine that the rack file identifies is running from its disk and reachable. */
@@ -26,7 +26,7 @@ export const isOtherMachine = ({ entry, past, uuid }: Omit<Slot, 'isAlive' | 'is
  * replacement's) or once the replacement is running, since an earlier run got that far. A machine recorded as removed
  * may be only partly removed.
  */
-export function isToBeRemoved({ isAlive, isRemoved, ...slot }: Slot): boolean {
+export function needsRemoval({ isAlive, isRemoved, ...slot }: Slot): boolean {
   if (slot.past.isUncertain) return false;
   return slot.past.isConfirmed ? isOtherMachine(slot) || !isAlive : isRemoved;
 }

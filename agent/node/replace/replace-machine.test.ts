@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type MortalCommand, MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
 import { leaveCluster } from '../remove/run-remove.ts';
 import { vacateSlot } from './replace-machine.ts';
 
-const isKnown = ({ kubernetes }: MortalRack) => kubernetes.linstor.pools.nodes().includes('node-1');
+const isKnown = ({ kubernetes }: InMemoryRack) => kubernetes.linstor.pools.nodes().includes('node-1');
 
 async function withSuccessor(copies = 3) {
   const rack = await withDeadWorker({ copies });
-  rack.putSpareInto('node-1');
+  rack.assignSpare('node-1');
   return rack;
 }
 
@@ -16,7 +16,7 @@ describe('the LINSTOR node of a replaced machine', () => {
   it('stays until there is a replacement, then is removed after a backup', async () => {
     const rack = await withDeadWorker();
     expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', true]);
-    rack.putSpareInto('node-1');
+    rack.assignSpare('node-1');
     const steps: string[] = [];
     await rack.run(vacateSlot, 'node-1', (step) => steps.push(step));
     expect([steps, isKnown(rack)]).toEqual([['backup-etcd', 'forget-storage/node-1'], false]);
@@ -41,7 +41,7 @@ describe('the LINSTOR node of a replaced machine', () => {
   it("is left alone once the replacement's install has started", async () => {
     const rack = await withDeadWorker();
     await rack.run(vacateSlot, 'node-1');
-    rack.putSpareInto('node-1');
+    rack.assignSpare('node-1');
     await rack.journal.append({ type: 'step.started', step: 'install/node-1' });
     expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', true]);
   });
@@ -49,10 +49,10 @@ describe('the LINSTOR node of a replaced machine', () => {
 
 describe('a machine whose entry already describes its replacement', () => {
   it.each(['backup-etcd', 'quarantine/cp-2'])('stays an etcd member if it returns after %s', async (moment) => {
-    const rack = await MortalRack.start();
+    const rack = await InMemoryRack.start();
     const old = rack.machine('cp-2');
     rack.machines.off(old);
-    rack.putSpareInto('cp-2');
+    rack.assignSpare('cp-2');
     const outcome = await rack.run(vacateSlot, 'cp-2', (step) => {
       if (step === moment) rack.machines.boot(old);
     });
@@ -60,19 +60,19 @@ describe('a machine whose entry already describes its replacement', () => {
   });
 
   it('is not treated as removed because the replacement is in maintenance mode', async () => {
-    const rack = await MortalRack.start();
-    rack.putSpareInto('node-1');
+    const rack = await InMemoryRack.start();
+    rack.assignSpare('node-1');
     expect(await rack.run(leaveCluster, 'node-1')).toBe('installer/not-silent');
   });
 });
 
 describe('dead etcd members', () => {
-  const overriding: MortalCommand = (open, entry, wish) => {
+  const overriding: InMemoryCommand = (open, entry, wish) => {
     const gateOverrides = new Map([['others-well', 'lost in a fire']]);
     return vacateSlot({ ...open, options: { ...open.options, gateOverrides } }, entry, wish);
   };
   async function without(...dead: readonly string[]) {
-    const rack = await MortalRack.start({ controlPlanes: 5 });
+    const rack = await InMemoryRack.start({ controlPlanes: 5 });
     for (const name of dead) rack.machines.off(rack.machine(name));
     return rack;
   }
@@ -82,7 +82,7 @@ describe('dead etcd members', () => {
     expect(await rack.run(vacateSlot, 'cp-2')).toBe('installer/quorum-in-danger');
     expect(rack.journal.entries.map(({ record }) => record.type)).not.toContain('machine.removed');
     expect([await rack.run(overriding, 'cp-2'), await rack.run(vacateSlot, 'cp-3')]).toEqual(['done', 'done']);
-    expect([rack.machines.etcd.members.size, rack.machines.etcd.rashRemovals]).toEqual([3, 0]);
+    expect([rack.machines.etcd.members.size, rack.machines.etcd.unsafeRemovals]).toEqual([3, 0]);
   });
 
   it('are not removed if three of five are dead, even with an override', async () => {

@@ -5,21 +5,21 @@ import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
-import { type AddWish, proposeNodeAdd } from '../add/run-node-add.ts';
-import { forgetStorage } from '../remove/forget-storage.ts';
+import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
+import { type AddPolicy, proposeNodeAdd } from '../add/run-node-add.ts';
+import { removeFromLinstor } from '../remove/forget-storage.ts';
 import { removeDeadPlan } from '../remove-dead/remove-dead-plan.ts';
-import { removeDeadSite } from '../remove-dead/remove-dead-site.ts';
+import { removeDeadDeps } from '../remove-dead/remove-dead-site.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
-import { isOtherMachine, isToBeRemoved } from './judge-slot.ts';
+import { isOtherMachine, needsRemoval } from './judge-slot.ts';
 import { isRemoved, slotOf } from './slot-of.ts';
 
-export interface ReplaceWish extends AddWish {
+export interface ReplacePolicy extends AddPolicy {
   /** The data disks move to the replacement, so the LINSTOR node is kept. */
   readonly keepsStorage?: boolean | undefined;
 }
 
-const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
+const noReplacement = defineFault<{ name: string }>('agent/no-successor', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name }) => `The rack file entry ${name} still identifies the dead machine`,
@@ -32,10 +32,10 @@ const noSuccessor = defineFault<{ name: string }>('agent/no-successor', {
  * Removes a dead machine, then installs the one that the rack file now identifies by its name. Each phase is shown and
  * approved separately, and work done by an earlier run is not repeated. Fault `agent/no-successor`.
  */
-export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: ReplaceWish): Promise<RunOutcome> {
-  const early = await vacateSlot(rack, entry, wish);
+export async function replaceMachine(rack: OpenRack, entry: MachineSpec, policy: ReplacePolicy): Promise<RunOutcome> {
+  const early = await vacateSlot(rack, entry, policy);
   if (early !== undefined) return early;
-  const addition = await proposeNodeAdd(rack, wish, entry.name);
+  const addition = await proposeNodeAdd(rack, policy, entry.name);
   if ('early' in addition) return addition.early;
   const outcome = await runProposal(rack, addition);
   const isMember = outcome.kind === 'shown' && !rack.options.readOnly;
@@ -49,29 +49,29 @@ export async function replaceMachine(rack: OpenRack, entry: MachineSpec, wish: R
 export async function vacateSlot(
   rack: OpenRack,
   entry: MachineSpec,
-  wish: Pick<ReplaceWish, 'approval' | 'keepsStorage'>,
+  policy: Pick<ReplacePolicy, 'approval' | 'keepsStorage'>,
 ): Promise<RunOutcome | undefined> {
   const { name } = entry;
   const { resumeCommand } = rack.options;
   const isOther = () => isOtherMachine(slotOf(rack, entry));
-  const isDeadIn = await isOldThere(rack, entry);
-  if (isDeadIn) {
-    const removal = await proposeRemoveDead(rack, entry, { approval: wish.approval });
+  const wasOldPresent = await isOldMachinePresent(rack, entry);
+  if (wasOldPresent) {
+    const removal = await proposeRemoveDead(rack, entry, { approval: policy.approval });
     const outcome = await runProposal(rack, removal);
     if (outcome.kind !== 'done') return outcome;
   }
   if (!isOther() && isRemoved(rack, name)) {
-    if (!isDeadIn) throw noSuccessor({ name });
+    if (!wasOldPresent) throw noReplacement({ name });
     const what = `${name} was removed from the cluster; update its rack file entry to describe the replacement`;
     return { kind: 'done', what, next: resumeCommand };
   }
   // Once the replacement's install has started, the LINSTOR node with this name belongs to it.
-  if (wish.keepsStorage === true || !isRemoved(rack, name)) return undefined;
-  const forgotten = await forgetStorage(rack, entry, wish.approval);
+  if (policy.keepsStorage === true || !isRemoved(rack, name)) return undefined;
+  const forgotten = await removeFromLinstor(rack, entry, policy.approval);
   return forgotten?.kind === 'done' ? undefined : forgotten;
 }
 
-async function isOldThere(rack: OpenRack, entry: MachineSpec): Promise<boolean> {
+async function isOldMachinePresent(rack: OpenRack, entry: MachineSpec): Promise<boolean> {
   const { watch, options, journal } = rack;
   const find = machineFinder({ ...options.rackFile, ...watch });
   const isAlive = await find(entry, options.stop).then(
@@ -79,10 +79,10 @@ async function isOldThere(rack: OpenRack, entry: MachineSpec): Promise<boolean> 
     () => false,
   );
   const slot = slotOf(rack, entry);
-  if (!isToBeRemoved({ ...slot, isAlive, isRemoved: isRemoved(rack, entry.name) })) return false;
+  if (!needsRemoval({ ...slot, isAlive, isRemoved: isRemoved(rack, entry.name) })) return false;
   if (slot.past.isConfirmed) return true;
   // It is recorded as removed. Check whether the removal finished, skipping the one-minute unreachability check.
-  const deps = removeDeadSite(rack, entry, { isKubeThere: await isKubernetesThere(rack) });
+  const deps = removeDeadDeps(rack, entry, { isKubeReachable: await isKubernetesReachable(rack) });
   const rest = removeDeadPlan(deps).filter(({ id }) => !/^(silent|backup|claim)/.test(id));
   return (await checkPlan(rest, journal, options.stop)).open.length > 0;
 }

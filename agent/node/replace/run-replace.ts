@@ -1,12 +1,12 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { isForLife } from '../../../rack/memory/check-settings.ts';
+import { isImmutableSetting } from '../../../rack/memory/check-settings.ts';
 import type { RackPorts } from '../../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { type NodeAddOptions, nodeAddSteps } from '../add/run-node-add.ts';
-import { type ReplaceWish, replaceMachine } from './replace-machine.ts';
+import { type ReplacePolicy, replaceMachine } from './replace-machine.ts';
 
-export interface ReplaceOptions extends NodeAddOptions, ReplaceWish {
+export interface ReplaceOptions extends NodeAddOptions, ReplacePolicy {
   /** The name in the rack file, which the replacement takes over. */
   readonly machine: string;
 }
@@ -19,7 +19,7 @@ const replace = (options: ReplaceOptions): RackJob => {
   const { spec } = options.rackFile;
   const entry = ensureMachine(spec, options.machine);
   return {
-    isFixed: isForLife,
+    isFixed: isImmutableSetting,
     steps: async (rack) => nodeAddSteps(rack),
     work: (rack) => replaceMachine(rack, entry, options),
   };

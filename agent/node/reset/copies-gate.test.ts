@@ -5,22 +5,25 @@ import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { localVolume } from '../../../test/fakes/local-volume.ts';
 import { StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
-import { copiesGate } from './copies-gate.ts';
-import { type ResetSite, resetPlan } from './reset-plan.ts';
+import { replicasGate } from './copies-gate.ts';
+import { type ResetDeps, resetPlan } from './reset-plan.ts';
 
 const whole = linstorAnswer('view-resources-2-plus-tiebreaker') as readonly object[];
 const usual = {
   ...{
     nodes: linstorAnswer('nodes-online'),
     resources: whole as unknown,
-    isKubeThere: true,
+    isKubeReachable: true,
     local: [] as KubeObject[],
   },
   ...{ devices: ['drbd1000'], signatures: ['gpt'], pool: 'data', offlineBecause: undefined as string | undefined },
 };
 
 function planFor(given: Partial<typeof usual>) {
-  const { nodes, resources, local, isKubeThere, devices, signatures, pool, offlineBecause } = { ...usual, ...given };
+  const { nodes, resources, local, isKubeReachable, devices, signatures, pool, offlineBecause } = {
+    ...usual,
+    ...given,
+  };
   const { spec, client, clock } = new StorageRack({ pools: [{ name: pool, disks: { model: 'a' } }] });
   const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
   const list: KubeClient['list'] = async (version, kind) =>
@@ -31,16 +34,16 @@ function planFor(given: Partial<typeof usual>) {
   const find = async () => ({ mode: 'configured', bootMark: 'b1', systemDisk: 'sda', disks }) as never;
   const entry = spec.machines[0]!;
   return resetPlan({
-    ...{ entry, etcd: {}, isRunning: true, kube: isKubeThere ? kube : undefined },
+    ...{ entry, etcd: {}, isRunning: true, kube: isKubeReachable ? kube : undefined },
     claim: { step: { id: 'claim' }, gate: { check: async () => pass } },
-    copies: copiesGate(entry, { find, kube, clock }, { offlineBecause }),
+    copies: replicasGate(entry, { find, kube, clock }, { offlineBecause }),
     machine: {
       find,
       approved: 'serial sda',
       forget: async () => {},
       reset: () => Promise.reject(new Error('is wiped')),
     },
-  } as unknown as ResetSite);
+  } as unknown as ResetDeps);
 }
 
 const alone = { resources: whole.slice(0, 1) };
@@ -54,7 +57,7 @@ it.each<[string, string, Partial<typeof usual>]>([
   ['with a disconnected peer', 'does not say', { resources: linstorAnswer('view-resources-disconnected') }],
   ['with a device that LINSTOR does not list', 'no LINSTOR knows', { resources: [] }],
   ['whose LINSTOR lists nothing yet', 'does not know n1', { nodes: [], resources: [], devices: [] }],
-  ['with DRBD and without Kubernetes', 'DRBD is in use', { isKubeThere: false }],
+  ['with DRBD and without Kubernetes', 'DRBD is in use', { isKubeReachable: false }],
   ['with a local volume', 'its only copy there', { ...alone, devices: [] }],
   ['with an only replica on a data disk, given --offline-volumes', 'is wiped', allowed],
   [

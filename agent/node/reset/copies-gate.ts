@@ -5,20 +5,23 @@ import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
 import { drbdDevices } from '../../disruption/gates/drbd-devices.ts';
-import { type DrbdGate, drbdGate } from '../../disruption/gates/drbd-gate.ts';
+import { type DrbdGateOptions, drbdGate } from '../../disruption/gates/drbd-gate.ts';
 import { resourcesOn } from '../../disruption/volumes/judge-going-down.ts';
 
-const wouldBeLost = defineFault<{ name: string; volumes: readonly string[] }>('agent/only-copy-on-system-disk', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ name, volumes }) => `The only replica of ${volumes.join(', ')} may be on the system disk of ${name}`,
-  state: () => 'None of its disks was touched.',
-  remedy: () => 'Replicate each volume to another machine or delete it, then run the same command again.',
-});
+const onlyReplicaOnSystemDisk = defineFault<{ name: string; volumes: readonly string[] }>(
+  'agent/only-copy-on-system-disk',
+  {
+    kind: 'operator',
+    exitCode: 3,
+    title: ({ name, volumes }) => `The only replica of ${volumes.join(', ')} may be on the system disk of ${name}`,
+    state: () => 'None of its disks was touched.',
+    remedy: () => 'Replicate each volume to another machine or delete it, then run the same command again.',
+  },
+);
 
-interface CopiesGateDeps extends Pick<DrbdGate, 'kube' | 'clock'> {
+interface ReplicasGateDeps extends Pick<DrbdGateOptions, 'kube' | 'clock'> {
   readonly find: FindMachine;
 }
 
@@ -26,10 +29,10 @@ interface CopiesGateDeps extends Pick<DrbdGate, 'kube' | 'clock'> {
  * The DRBD gate of a reboot, tightened for a machine whose system disk will be wiped: not even `--offline-volumes`
  * allows losing a last replica that may be on that disk.
  */
-export function copiesGate(
+export function replicasGate(
   entry: MachineSpec,
-  { find, kube, clock }: CopiesGateDeps,
-  policy: Pick<Allowances, 'offlineBecause'>,
+  { find, kube, clock }: ReplicasGateDeps,
+  policy: Pick<DisruptionPolicy, 'offlineBecause'>,
 ): Gate {
   const { name } = entry;
   const gate = drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause });
@@ -41,26 +44,29 @@ export function copiesGate(
       const [reading, local] = await kube((client) =>
         Promise.all([readStorage(client, signal), readLocalVolumes(client, name, signal)]),
       );
-      if (local.length > 0 && !isSystemDiskBare(observation)) return stop(wouldBeLost({ name, volumes: local }));
+      if (local.length > 0 && !isSystemDiskPoolFree(observation))
+        return stop(onlyReplicaOnSystemDisk({ name, volumes: local }));
       if (reading === undefined || reading.nodes.length === 0) return gate.check({ observation }, signal);
       // Pass if the node has no volumes. Otherwise an evacuated node (still flagged) or a broken one (no satellite)
       // would be held needlessly.
       if (resourcesOn(reading, name).length + local.length + drbdDevices(observation).length === 0) return pass;
-      const volumes = endangered(entry, observation, reading);
-      return volumes.length > 0 ? stop(wouldBeLost({ name, volumes })) : gate.check({ observation }, signal);
+      const volumes = volumesAtRisk(entry, observation, reading);
+      return volumes.length > 0
+        ? stop(onlyReplicaOnSystemDisk({ name, volumes }))
+        : gate.check({ observation }, signal);
     },
   };
 }
 
 /** Whether the system disk is known to have no LVM or ZFS signature, so that no storage pool can be on it. */
-function isSystemDiskBare({ disks, systemDisk }: TalosObservation): boolean {
+function isSystemDiskPoolFree({ disks, systemDisk }: TalosObservation): boolean {
   const system = disks.find(({ name }) => name === systemDisk);
   return system !== undefined && system.isUnprobed !== true && !/lvm|zfs/i.test(system.signatures.join());
 }
 
 /** Returns the volumes with no replica elsewhere, except those in pools known to be on other disks. */
-function endangered(entry: MachineSpec, observation: TalosObservation, reading: StorageReading): readonly string[] {
-  const isBare = isSystemDiskBare(observation);
+function volumesAtRisk(entry: MachineSpec, observation: TalosObservation, reading: StorageReading): readonly string[] {
+  const isBare = isSystemDiskPoolFree(observation);
   const spared = reading.pools
     .filter(({ node, kind }) => isBare && node === entry.name && /^(LVM|ZFS)/.test(kind))
     .filter(({ name }) => poolsOf(entry).some((pool) => pool.name === name));

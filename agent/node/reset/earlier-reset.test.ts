@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { StepPast } from '../../../core/plan/step.ts';
-import { decodeMachinePast } from '../../../rack/memory/machine-past.ts';
-import { judgeEarlierReset } from './earlier-reset.ts';
+import type { StepHistory } from '../../../core/plan/step.ts';
+import { decodeMachineHistory } from '../../../rack/memory/machine-past.ts';
+import { classifyEarlierReset } from './earlier-reset.ts';
 
-const never: StepPast = { uncertain: false, confirmed: false };
-const begun: StepPast = { uncertain: true, confirmed: false, memory: { bootMark: 'b1' } };
-const installed: StepPast = { uncertain: false, confirmed: true };
+const never: StepHistory = { uncertain: false, confirmed: false };
+const begun: StepHistory = { uncertain: true, confirmed: false, memory: { bootMark: 'b1' } };
+const installed: StepHistory = { uncertain: false, confirmed: true };
 
-const judge = (reset: StepPast, install: StepPast, talos: Parameters<typeof judgeEarlierReset>[2]) =>
-  judgeEarlierReset(
-    { installOf: () => decodeMachinePast(install), resetOf: () => decodeMachinePast(reset) },
+const judge = (reset: StepHistory, install: StepHistory, talos: Parameters<typeof classifyEarlierReset>[2]) =>
+  classifyEarlierReset(
+    { installOf: () => decodeMachineHistory(install), resetOf: () => decodeMachineHistory(reset) },
     'cp-1',
     talos,
   );
 
-describe('judgeEarlierReset', () => {
+describe('classifyEarlierReset', () => {
   it.each<[string, Parameters<typeof judge>, string]>([
     ['that never started', [never, installed, { mode: 'configured', bootMark: 'b1' }], 'none'],
     ['requested during the current boot', [begun, never, { mode: 'configured', bootMark: 'b1' }], 'going-on'],

@@ -10,7 +10,7 @@ import type { RackMemory } from '../../../rack/memory/rack-memory.ts';
  * - `failed`: the request was sent, but the machine has booted from its disk again.
  * - `none`: there is no such reset.
  */
-export function judgeEarlierReset(
+export function classifyEarlierReset(
   memory: Pick<RackMemory, 'installOf' | 'resetOf'>,
   name: string,
   talos: Pick<TalosObservation, 'mode' | 'bootMark'> | undefined,

@@ -9,14 +9,17 @@ interface NodeSpec {
   readonly unschedulable?: boolean;
 }
 
-const otherNode = defineFault<{ name: string; node: string; address: string }>('installer/node-of-another-name', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ name, node, address }) =>
-    `${name} is registered in Kubernetes as node ${node}, which has its address ${address}`,
-  state: () => 'Nothing was changed.',
-  remedy: ({ node }) => `Rename the machine to ${node} in the rack file, then run the same command with that name.`,
-});
+const nodeNameMismatch = defineFault<{ name: string; node: string; address: string }>(
+  'installer/node-of-another-name',
+  {
+    kind: 'operator',
+    exitCode: 3,
+    title: ({ name, node, address }) =>
+      `${name} is registered in Kubernetes as node ${node}, which has its address ${address}`,
+    state: () => 'Nothing was changed.',
+    remedy: ({ node }) => `Rename the machine to ${node} in the rack file, then run the same command with that name.`,
+  },
+);
 
 /**
  * Step that cordons the node. If no Node has this name, verifies that the machine is not registered under another one.
@@ -34,7 +37,7 @@ export function cordonNode({ name, address }: MachineSpec, kube: UseKube): Step 
         if (node === undefined) {
           const nodes = await client.list('v1', 'Node', undefined, signal);
           const other = nodes.find((one) => internalAddresses(one).includes(address));
-          if (other !== undefined) throw otherNode({ name, node: other.metadata.name, address });
+          if (other !== undefined) throw nodeNameMismatch({ name, node: other.metadata.name, address });
           return done;
         }
         return (node['spec'] as NodeSpec | undefined)?.unschedulable === true ? done : todo('is schedulable');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
-import type { StepPast } from '../../../core/plan/step.ts';
+import type { StepHistory } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { OwnEtcd } from '../../../rack/access/ask-etcd.ts';
+import type { EtcdMembership } from '../../../rack/access/ask-etcd.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
@@ -11,8 +11,8 @@ import { resetMachine } from './reset-machine.ts';
 
 const entry: MachineSpec = { name: 'cp-3', role: 'controlplane', address: '10.0.0.13', disk: { serial: 'S3' } };
 const { signal } = new AbortController();
-const never: StepPast = { uncertain: false, confirmed: false };
-const told: StepPast = {
+const never: StepHistory = { uncertain: false, confirmed: false };
+const told: StepHistory = {
   ...{ uncertain: true, confirmed: false },
   memory: { bootMark: 'b1', disk: 'serial serial-sda' },
 };
@@ -43,7 +43,7 @@ function step(first: object, approved: DiskId | undefined = approvedDisk) {
     reset: async () => void did.push('reset'),
   });
   return {
-    check: (past: StepPast) => check(past, signal),
+    check: (past: StepHistory) => check(past, signal),
     apply: () => apply!(first, signal),
     did,
     becomes: (next: object) => {
@@ -150,12 +150,16 @@ const members = (...states: string[]): EtcdCluster => ({
   doubts: [],
 });
 
-const isMember3: OwnEtcd = { kind: 'member', id: 3n };
-const isNone: OwnEtcd = { kind: 'none' };
-const isUnclear: OwnEtcd = { kind: 'unclear', reason: 'no answer' };
+const isMember3: EtcdMembership = { kind: 'member', id: 3n };
+const isNone: EtcdMembership = { kind: 'none' };
+const isUnclear: EtcdMembership = { kind: 'unclear', reason: 'no answer' };
 
 describe('leaveEtcd', () => {
-  const leaving = (cluster: EtcdCluster, own: OwnEtcd = isMember3, role: MachineSpec['role'] = 'controlplane') => {
+  const leaving = (
+    cluster: EtcdCluster,
+    own: EtcdMembership = isMember3,
+    role: MachineSpec['role'] = 'controlplane',
+  ) => {
     const left: bigint[] = [];
     const options = {
       entry: { ...entry, role },
@@ -172,7 +176,7 @@ describe('leaveEtcd', () => {
     members: cluster.members.map((one) => (one.id === id ? { ...one, hostname } : one)),
     ...more,
   });
-  const remembers: StepPast = { uncertain: true, confirmed: false, memory: { member: '3' } };
+  const remembers: StepHistory = { uncertain: true, confirmed: false, memory: { member: '3' } };
   const danger = { code: 'installer/quorum-in-danger', exitCode: 3 };
 
   it('is done for a non-member, and removes a member by ID while quorum holds without it', async () => {

@@ -5,8 +5,8 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { type DiskId, idOf } from '../../../rack/machines/choosing/resolve-disk.ts';
-import { decodeMachinePast, encodeTold, resetStepId } from '../../../rack/memory/machine-past.ts';
-import { drbdDevices, unreadForDrbd } from '../../disruption/gates/drbd-devices.ts';
+import { decodeMachineHistory, encodeMachineSnapshot, resetStepId } from '../../../rack/memory/machine-past.ts';
+import { drbdDevices, unprobedDrbdCandidate } from '../../disruption/gates/drbd-devices.ts';
 
 const resetFailed = defineFault<{ name: string; stage: string }>('installer/reset-failed', {
   kind: 'operator',
@@ -15,14 +15,17 @@ const resetFailed = defineFault<{ name: string; stage: string }>('installer/rese
   remedy: ({ name }) => `Check its log (talosctl dmesg), then run the same command with --retry reset/${name}`,
 });
 
-const otherDisk = defineFault<{ name: string; approved: string; now: string }>('installer/system-disk-changed', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ name, approved, now }) =>
-    `The system disk of ${name} has changed: ${approved} was approved for wiping, but it is now ${now}`,
-  state: () => 'None of its disks was touched.',
-  remedy: () => 'Run the same command again to review and approve the disk.',
-});
+const systemDiskChanged = defineFault<{ name: string; approved: string; now: string }>(
+  'installer/system-disk-changed',
+  {
+    kind: 'operator',
+    exitCode: 3,
+    title: ({ name, approved, now }) =>
+      `The system disk of ${name} has changed: ${approved} was approved for wiping, but it is now ${now}`,
+    state: () => 'None of its disks was touched.',
+    remedy: () => 'Run the same command again to review and approve the disk.',
+  },
+);
 
 const drbdInUse = defineFault<{ name: string; devices: readonly string[] }>('installer/drbd-in-use', {
   kind: 'operator',
@@ -39,7 +42,7 @@ export interface ResetMachine {
   /** The system disk shown to the operator. Absent if the machine was already in maintenance mode. */
   readonly approved: DiskId | undefined;
   /** Whether a gate of this step queries LINSTOR. If not, a machine with DRBD in use is never reset. */
-  readonly isLinstorAsked?: boolean;
+  readonly isLinstorGated?: boolean;
   readonly find: FindMachine;
   /** Records that the machine is no longer installed, so that it is allowed to network-boot. */
   readonly forget: () => Promise<void>;
@@ -54,7 +57,7 @@ export function resetMachine({
   entry,
   after,
   approved,
-  isLinstorAsked = false,
+  isLinstorGated = false,
   find,
   forget,
   reset,
@@ -63,10 +66,10 @@ export function resetMachine({
   const ensureMayWipe = (observation: TalosObservation) => {
     const now = systemDiskId(observation);
     if (now === undefined || now !== approved) {
-      throw otherDisk({ name, approved: approved ?? 'none', now: now ?? 'an unidentifiable disk' });
+      throw systemDiskChanged({ name, approved: approved ?? 'none', now: now ?? 'an unidentifiable disk' });
     }
     const devices = drbdDevices(observation);
-    if (devices.length > 0 && !isLinstorAsked) throw drbdInUse({ name, devices });
+    if (devices.length > 0 && !isLinstorGated) throw drbdInUse({ name, devices });
   };
   return defineStep<TalosObservation>({
     id: resetStepId(name),
@@ -78,18 +81,18 @@ export function resetMachine({
     async check(past, signal) {
       const observation = await find(entry, signal);
       const { mode, stage, bootMark } = observation;
-      const told = decodeMachinePast(past);
+      const recorded = decodeMachineHistory(past);
       if (mode === 'maintenance') {
         if (stage !== 'maintenance') return blocked(`is in maintenance mode, still in stage ${stage}`);
-        const left = whatIsLeft(observation, told.disk);
+        const left = describeLeftovers(observation, recorded.disk);
         return left === undefined ? done : blocked(`is in maintenance mode, ${left}`);
       }
       if (stage === 'resetting' || stage === 'rebooting') return blocked(stage);
-      if (past.uncertain && told.bootMark !== bootMark) throw resetFailed({ name, stage });
+      if (past.uncertain && recorded.bootMark !== bootMark) throw resetFailed({ name, stage });
       ensureMayWipe(observation);
-      const unread = unreadForDrbd(observation);
+      const unread = unprobedDrbdCandidate(observation);
       if (unread !== undefined) return blocked(`cannot yet tell whether DRBD uses ${unread}`);
-      const memory = encodeTold({ bootMark, disk: approved, macs: [] });
+      const memory = encodeMachineSnapshot({ bootMark, disk: approved, macs: [] });
       return todo('runs from its disk', { found: observation, memory, untouched: true });
     },
     async apply({ bootMark }, signal) {
@@ -112,7 +115,7 @@ export function systemDiskId({ disks, systemDisk }: TalosObservation): DiskId | 
 }
 
 /** Describes what remains of an install. If the wiped disk was not recorded, all disks are checked. */
-function whatIsLeft({ systemDisk, disks, leftovers }: TalosObservation, wiped?: string): string | undefined {
+function describeLeftovers({ systemDisk, disks, leftovers }: TalosObservation, wiped?: string): string | undefined {
   if (systemDisk !== undefined) return `with Talos still on ${systemDisk}`;
   const concerned = disks.filter((disk) =>
     wiped === undefined ? !disk.readOnly && disk.transport !== undefined : idOf(disk, disks) === wiped,

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { systemDiskId } from './reset-machine.ts';
 import { resetPlan } from './reset-plan.ts';
-import { resetSite } from './reset-site.ts';
+import { resetDeps } from './reset-site.ts';
 
 it.each([
   ['after a backup if etcd is reachable', 0, [0]],
   ['without a backup if etcd is lost', 3, []],
 ])('a worker is wiped %s', async (_how, dead, wipesAtBackups) => {
-  const rack = await MortalRack.start();
+  const rack = await InMemoryRack.start();
   for (const machine of rack.machines.all.slice(0, dead)) rack.machines.off(machine);
   const taken: number[] = [];
   const backup = {
@@ -19,7 +19,7 @@ it.each([
   await rack.run(async (open, entry) => {
     const approved = systemDiskId(rack.machines.observe(entry.address));
     await open.execute(
-      resetPlan({ ...resetSite(open, entry, { isKubeThere: false, isRunning: true, approved }), backup }),
+      resetPlan({ ...resetDeps(open, entry, { isKubeReachable: false, isRunning: true, approved }), backup }),
     );
     return undefined;
   }, 'node-1');

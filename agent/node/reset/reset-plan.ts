@@ -2,14 +2,14 @@ import type { Gate } from '../../../core/plan/gate.ts';
 import { done, type Plan, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import type { ClusterClaim } from '../../../rack/access/cluster-lock.ts';
+import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { drainNode } from '../../disruption/drain/drain-node.ts';
-import { type BackUpFirst, backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { type BackupStepOptions, backupStep } from '../../etcd/backup/back-up-first.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { cordonNode, deleteNode } from './leave-kubernetes.ts';
 import { type ResetMachine, resetMachine } from './reset-machine.ts';
 
-export interface ResetSite {
+export interface ResetDeps {
   readonly entry: MachineSpec;
   readonly machine: Omit<ResetMachine, 'entry' | 'after'>;
   readonly etcd: Omit<LeaveEtcd, 'entry' | 'after'>;
@@ -17,39 +17,39 @@ export interface ResetSite {
   readonly kube: UseKube | undefined;
   /** False for a machine in maintenance mode: its pods are gone, but no kubelet is left to report that. */
   readonly isRunning: boolean;
-  readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
+  readonly claim: Pick<ClusterLock, 'step' | 'gate'>;
   /** Evaluated before the cordon, before the etcd removal and before the wipe. */
   readonly copies: Gate;
-  readonly backup: Omit<BackUpFirst, 'after'>;
+  readonly backup: Omit<BackupStepOptions, 'after'>;
 }
 
 /**
  * Plan that returns one machine to maintenance mode: cordon, drain, back up etcd, leave etcd if quorum holds without
  * it, and only then wipe the disk. Talos' own graceful reset is not used because it only logs a failed drain.
  */
-export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning, backup }: ResetSite): Plan {
+export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning, backup }: ResetDeps): Plan {
   const { name } = entry;
   const claimed = kube === undefined ? [] : [claim.step];
   const gates = kube === undefined ? [] : [copies, claim.gate];
-  const away =
+  const drainSteps =
     kube === undefined || !isRunning
       ? []
       : [
           { ...cordonNode(entry, kube), after: [claim.step.id], gates: [copies] },
           drainNode(name, kube, [`cordon/${name}`]),
         ];
-  const emptied = [...claimed, ...away].map(({ id }) => id).slice(-1);
-  const saved = backUpUnlessGone(etcd, { ...backup, after: emptied });
+  const drained = [...claimed, ...drainSteps].map(({ id }) => id).slice(-1);
+  const saved = backupUnlessEtcdLost(etcd, { ...backup, after: drained });
   const before = [saved.id];
   // Runs for every role: the machine itself reports whether it is a member.
   const leave = { ...leaveEtcd({ ...etcd, entry, after: before }), gates };
   const reset = {
-    ...resetMachine({ ...machine, entry, isLinstorAsked: gates.includes(copies), after: [...before, leave.id] }),
+    ...resetMachine({ ...machine, entry, isLinstorGated: gates.includes(copies), after: [...before, leave.id] }),
     gates,
   };
   return [
     ...claimed,
-    ...away,
+    ...drainSteps,
     saved,
     leave,
     reset,
@@ -61,8 +61,8 @@ export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning
  * The backup step, skipped for a non-member when etcd is unreachable. Such a reset takes nothing from etcd, and must be
  * possible after etcd is lost.
  */
-function backUpUnlessGone({ own, ask }: Pick<LeaveEtcd, 'own' | 'ask'>, backup: BackUpFirst): Step {
-  const step = backUpFirst(backup);
+function backupUnlessEtcdLost({ own, ask }: Pick<LeaveEtcd, 'own' | 'ask'>, backup: BackupStepOptions): Step {
+  const step = backupStep(backup);
   return {
     ...step,
     async check(past, signal) {

@@ -1,30 +1,30 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { askOwnEtcd } from '../../../rack/access/ask-etcd.ts';
-import { isOutOfReach, removeMember } from '../../../rack/access/remove-member.ts';
+import { readEtcdMembership } from '../../../rack/access/ask-etcd.ts';
+import { isEtcdUnreachable, removeMember } from '../../../rack/access/remove-member.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
-import { backupSite } from '../../etcd/backup/backup-site.ts';
-import { copiesGate } from './copies-gate.ts';
-import type { ResetSite } from './reset-plan.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
+import { backupDeps } from '../../etcd/backup/backup-site.ts';
+import { replicasGate } from './copies-gate.ts';
+import type { ResetDeps } from './reset-plan.ts';
 
 /** Builds the dependencies of a reset from the rack. `approved` is the disk shown to the operator. */
-export function resetSite(
+export function resetDeps(
   rack: OpenRack,
   entry: MachineSpec,
   {
-    isKubeThere,
+    isKubeReachable,
     isRunning,
     approved,
   }: {
-    readonly isKubeThere: boolean;
+    readonly isKubeReachable: boolean;
     readonly isRunning: boolean;
     readonly approved: DiskId | undefined;
   },
-  policy: Pick<Allowances, 'offlineBecause'> = { offlineBecause: undefined },
-): ResetSite {
+  policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
+): ResetDeps {
   const { memory, watch, cluster, claim, options } = rack;
   const { name } = entry;
   const { spec } = options.rackFile;
@@ -33,16 +33,16 @@ export function resetSite(
   const find = machineFinder({ spec, ...watch });
   return {
     entry,
-    kube: isKubeThere ? kube : undefined,
+    kube: isKubeReachable ? kube : undefined,
     isRunning,
     claim,
-    copies: copiesGate(entry, { find, kube, clock: rack.ports.clock }, policy),
-    backup: backupSite(rack),
+    copies: replicasGate(entry, { find, kube, clock: rack.ports.clock }, policy),
+    backup: backupDeps(rack),
     etcd: {
       async own(signal) {
         const { mode, address } = await find(entry, signal);
         if (mode === 'maintenance') return { kind: 'none' };
-        return talos({ ...entry, address }, (client) => askOwnEtcd(client, signal));
+        return talos({ ...entry, address }, (client) => readEtcdMembership(client, signal));
       },
       // Query the other control planes first, because a machine's view is stale once it has left. Include the machine
       // only if they list no members.
@@ -58,7 +58,7 @@ export function resetSite(
           await client.etcdLeave({ signal });
         }).catch((thrown: unknown) => {
           // A machine that booted while Kubernetes was down cannot find the other members, but they may still know it.
-          if (signal.aborted || !isOutOfReach(faultFrom(thrown))) throw thrown;
+          if (signal.aborted || !isEtcdUnreachable(faultFrom(thrown))) throw thrown;
           return byOthers();
         });
       },
@@ -69,7 +69,7 @@ export function resetSite(
       forget: () => memory.forgetInstall(name, `${name} is reset`),
       async reset({ address, disks, systemDisk }, signal) {
         const disk = disks.find((one) => one.name === systemDisk);
-        if (disk !== undefined && approved !== undefined) await memory.keepDisk(name, disk, approved);
+        if (disk !== undefined && approved !== undefined) await memory.recordDiskLayout(name, disk, approved);
         // Not graceful: the drain and etcd removal are already done, and Talos would wait for a member that has left.
         const wipe = { graceful: false, reboot: true, wipe: 'SYSTEM_DISK' as const };
         await talos({ ...entry, address }, (client) => client.reset(wipe, { signal }));

@@ -8,20 +8,20 @@ import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
 import { resetStepId } from '../../../rack/memory/machine-past.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { type DisksToWrite, viewPlan } from '../../../rack/run/view-plan.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
-import { endingOf, isKubernetesThere } from '../../disruption/without-kubernetes.ts';
-import { judgeEarlierReset } from './earlier-reset.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
+import { isKubernetesReachable, removalOutcome } from '../../disruption/without-kubernetes.ts';
+import { classifyEarlierReset } from './earlier-reset.ts';
 import { systemDiskId } from './reset-machine.ts';
 import { resetPlan } from './reset-plan.ts';
-import { resetSite } from './reset-site.ts';
+import { resetDeps } from './reset-site.ts';
 
-export interface ResetOptions extends RackOptions, Partial<Pick<Allowances, 'offlineBecause'>> {
+export interface ResetOptions extends RackOptions, Partial<Pick<DisruptionPolicy, 'offlineBecause'>> {
   /** The machine's name in the rack file. */
   readonly machine: string;
   readonly approval: Approval;
@@ -48,7 +48,7 @@ const reset = (options: ResetOptions): RackJob =>
 
 /** Returns the steps that may run, as far as they are known before inspecting the machine. */
 export const resetSteps = (rack: OpenRack, options: ResetOptions): Plan =>
-  resetPlan(resetSite(rack, entryOf(options), { isKubeThere: true, isRunning: true, approved: undefined }));
+  resetPlan(resetDeps(rack, entryOf(options), { isKubeReachable: true, isRunning: true, approved: undefined }));
 
 /**
  * Proposes resetting one machine, showing the disk to be wiped. `tighten` lets the caller make the volume gate
@@ -68,14 +68,14 @@ export async function proposeReset(
   if (early !== undefined) return { early };
 
   const talos = observed(rack, entry);
-  const earlier = judgeEarlierReset(memory, name, talos);
+  const earlier = classifyEarlierReset(memory, name, talos);
   const isResumed = earlier === 'going-on';
   const disks = diskToWipe(name, talos, isResumed);
   // When resuming, use the disk that was approved earlier: a partly reset machine may no longer report it.
   const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
-  const isKubeThere = await isKubernetesThere(rack);
+  const isKubeReachable = await isKubernetesReachable(rack);
   const isRunning = talos?.mode !== 'maintenance';
-  const deps = resetSite(rack, entry, { isKubeThere, isRunning, approved }, { offlineBecause });
+  const deps = resetDeps(rack, entry, { isKubeReachable, isRunning, approved }, { offlineBecause });
   const plan = resetPlan({ ...deps, copies: tighten(deps.copies) });
   const spec = { ...rackFile.spec, machines: [entry] };
   const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
@@ -92,14 +92,14 @@ export async function proposeReset(
       });
       return undefined;
     },
-    ask: async () => (isResumed ? 'an earlier run' : askApproval(view, [name], approval)),
+    ask: async () => (isResumed ? 'an earlier run' : requestApproval(view, [name], approval)),
     assumed: 'a dry run',
     async plan(by: string) {
-      const isAnew = earlier === 'void' || memory.resetOf(name).isConfirmed;
-      if (isAnew) await memory.allowReset(name, `reset again, approved by ${by}`);
+      const isNewReset = earlier === 'void' || memory.resetOf(name).isConfirmed;
+      if (isNewReset) await memory.allowReset(name, `reset again, approved by ${by}`);
       return plan;
     },
-    ...endingOf(rack, { name, what: `${name} is in maintenance mode`, isKubeThere }),
+    ...removalOutcome(rack, { name, what: `${name} is in maintenance mode`, isKubeReachable }),
   };
 }
 

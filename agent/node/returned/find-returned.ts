@@ -1,24 +1,24 @@
-import { askGates, type Gate } from '../../../core/plan/gate.ts';
+import { evaluateGates, type Gate } from '../../../core/plan/gate.ts';
 import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
-import { askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { noMemberGate } from '../../disruption/gates/no-member-gate.ts';
+import { notEtcdMemberGate } from '../../disruption/gates/no-member-gate.ts';
 import type { NodeFacts } from '../../status/cluster-facts.ts';
 
 /** A removed machine that is running from its old disk. */
-export interface Returned extends RemovedMachine {
+export interface ReturnedMachine extends RemovedMachine {
   /** The address at which it responds. Absent if it is only seen through Kubernetes. */
   readonly address?: string | undefined;
 }
 
 /** Finds removed machines that are running and that etcd does not depend on. */
-export async function findReturned(rack: OpenRack, nodes: readonly NodeFacts[]): Promise<readonly Returned[]> {
+export async function findReturned(rack: OpenRack, nodes: readonly NodeFacts[]): Promise<readonly ReturnedMachine[]> {
   const { stop } = rack.options;
   const found = rack.memory.removedMachines().map(async (removed) => {
-    const address = await whereRuns(rack, removed, stop);
+    const address = await findRunningAddress(rack, removed, stop);
     if (address === undefined && !isReporting(rack, removed, nodes)) return [];
-    const { kind } = await askGates(unneededGates(rack, removed), undefined, stop);
+    const { kind } = await evaluateGates(notAMemberGates(rack, removed), undefined, stop);
     return kind === 'pass' ? [{ ...removed, address }] : [];
   });
   return (await Promise.all(found)).flat();
@@ -28,18 +28,18 @@ export async function findReturned(rack: OpenRack, nodes: readonly NodeFacts[]):
  * Gates that check that a removed machine is no longer an etcd member, since an interrupted removal leaves it its vote.
  * Only control planes that were not removed are queried.
  */
-export function unneededGates({ options, memory, cluster }: OpenRack, { name, isReplaced }: RemovedMachine): Gate[] {
+export function notAMemberGates({ options, memory, cluster }: OpenRack, { name, isReplaced }: RemovedMachine): Gate[] {
   const kept = options.rackFile.spec.machines.filter(
     (one) => one.role === 'controlplane' && memory.installOf(one.name).isBegun,
   );
-  return isReplaced ? [] : [noMemberGate(name, (signal) => askEtcdCluster(kept, cluster.talos, signal))];
+  return isReplaced ? [] : [notEtcdMemberGate(name, (signal) => queryEtcdCluster(kept, cluster.talos, signal))];
 }
 
 /**
  * Returns the address at which a removed machine responds in configured mode: its entry's, or the one where it was last
  * seen.
  */
-export async function whereRuns(
+export async function findRunningAddress(
   rack: OpenRack,
   { name, macs }: RemovedMachine,
   signal: AbortSignal,

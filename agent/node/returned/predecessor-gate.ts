@@ -4,7 +4,7 @@ import type { Plan } from '../../../core/plan/step.ts';
 import { installStepId } from '../../../rack/memory/machine-past.ts';
 import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { whereRuns } from './find-returned.ts';
+import { findRunningAddress } from './find-returned.ts';
 
 const predecessorRuns = defineFault<{ name: string; address: string }>('agent/predecessor-runs', {
   kind: 'operator',
@@ -20,7 +20,7 @@ const predecessorGate = (rack: OpenRack, predecessors: readonly RemovedMachine[]
   isFinal: true,
   async check(_found, signal) {
     for (const removed of predecessors) {
-      const address = await whereRuns(rack, removed, signal);
+      const address = await findRunningAddress(rack, removed, signal);
       if (address !== undefined) return stop(predecessorRuns({ name: removed.name, address }));
     }
     return pass;

@@ -1,18 +1,18 @@
 import { describe, expect, it, vi } from 'vitest';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
-import { type MortalCommand, MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { vacateSlot } from '../replace/replace-machine.ts';
-import { findReturned, type Returned } from './find-returned.ts';
+import { findReturned, type ReturnedMachine } from './find-returned.ts';
 import { shutDownReturned } from './shut-down-returned.ts';
 
-const shutDown: MortalCommand = async (rack, entry) =>
+const shutDown: InMemoryCommand = async (rack, entry) =>
   outcomeOf(await rack.execute((await findReturned(rack, [])).map((one) => shutDownReturned(rack, one, entry))));
 
 async function afterReturn() {
-  const rack = await MortalRack.start();
+  const rack = await InMemoryRack.start();
   const old = rack.machine('cp-2');
   rack.machines.off(old);
-  rack.putSpareInto('cp-2');
+  rack.assignSpare('cp-2');
   await rack.run(vacateSlot, 'cp-2');
   await rack.install('cp-2');
   const toSuccessor = rack.machines.client('10.0.0.12');
@@ -38,7 +38,7 @@ describe('a removed machine that is running again', () => {
 
   it('is detected behind its replacement by the system UUID that its kubelet reports', async () => {
     const { rack } = await afterReturn();
-    const found: (readonly Returned[])[] = [];
+    const found: (readonly ReturnedMachine[])[] = [];
     await rack.run(async (open, { name, address }) => {
       const old = rack.machines.observe(address);
       rack.machines.all.reverse();
@@ -50,7 +50,7 @@ describe('a removed machine that is running again', () => {
   });
 
   it('is left running while it is still a voting member', async () => {
-    const rack = await MortalRack.start();
+    const rack = await InMemoryRack.start();
     await rack.journal.append({ type: 'machine.removed', machine: 'cp-2', macs: [rack.machine('cp-2').mac] });
     expect([await rack.run(shutDown, 'cp-2'), rack.machine('cp-2').isOn]).toEqual(['done', true]);
   });

@@ -4,10 +4,10 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { readMacs } from '../../../talos/index.ts';
-import { unneededGates, whereRuns } from './find-returned.ts';
+import { findRunningAddress, notAMemberGates } from './find-returned.ts';
 
 /** How long it must stay unreachable. An address that two machines use flaps between them. */
-const silentSpan: Millis = minutes(1);
+const unreachablePeriod: Millis = minutes(1);
 
 /**
  * Step that shuts down a removed machine. It is never wiped here, because its address may reach the replacement at any
@@ -16,30 +16,32 @@ const silentSpan: Millis = minutes(1);
 export function shutDownReturned(rack: OpenRack, removed: RemovedMachine, like: MachineSpec): Step {
   const { clock } = rack.ports;
   const { name, macs } = removed;
-  let silentSince: Millis | undefined;
-  let isTold = false;
+  let unreachableSince: Millis | undefined;
+  let isRequested = false;
   return defineStep<string>({
     id: `shut-down-removed/${name}`,
     title: `Shut down the removed ${name} (${macs.join(' ')})`,
     after: [],
     timeout: minutes(10),
-    gates: unneededGates(rack, removed),
+    gates: notAMemberGates(rack, removed),
     async check(_past, signal) {
-      const address = await whereRuns(rack, removed, signal);
+      const address = await findRunningAddress(rack, removed, signal);
       if (address !== undefined) {
-        silentSince = undefined;
-        return isTold ? blocked('is shutting down') : todo(`is running at ${address}`, { found: address });
+        unreachableSince = undefined;
+        return isRequested ? blocked('is shutting down') : todo(`is running at ${address}`, { found: address });
       }
-      if (!isTold) return blocked('became unreachable before the shutdown request: power it off manually');
-      silentSince ??= clock.monotonic();
-      return clock.monotonic() - silentSince < silentSpan ? blocked('is unreachable; watching for 1 minute') : done;
+      if (!isRequested) return blocked('became unreachable before the shutdown request: power it off manually');
+      unreachableSince ??= clock.monotonic();
+      return clock.monotonic() - unreachableSince < unreachablePeriod
+        ? blocked('is unreachable; watching for 1 minute')
+        : done;
     },
     apply: (address, signal) =>
       rack.cluster.talos({ ...like, address }, async (client) => {
         if (!(await readMacs(client, { signal })).some((mac) => macs.includes(mac))) return;
         // Talos would cordon and drain the Node with its name, which is now the replacement.
         await client.shutdown({ withoutDrain: true }, { signal });
-        isTold = true;
+        isRequested = true;
       }),
   });
 }

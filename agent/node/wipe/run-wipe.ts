@@ -3,7 +3,7 @@ import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
@@ -54,7 +54,7 @@ export async function proposeWipe(
     assumed: 'a dry run',
     plan: () => plan,
     ask: async () =>
-      old === undefined ? 'not needed: the disk is already empty' : askApproval(view, losing, approval),
+      old === undefined ? 'not needed: the disk is already empty' : requestApproval(view, losing, approval),
     done: `${name} is in maintenance mode with no old Talos install, and can be installed`,
   };
 }
@@ -66,7 +66,7 @@ function stepFor({ memory, watch }: OpenRack, { rackFile, machine }: WipeOptions
     approved: old?.id,
     find: machineFinder({ spec, ...watch }),
     async wipe({ address, fingerprint = '' }, { disk, id }, signal) {
-      await memory.keepDisk(machine, disk, id);
+      await memory.recordDiskLayout(machine, disk, id);
       // Record this before the wipe: with an empty disk, the machine can only boot from the network.
       await memory.forgetInstall(machine, `${machine} is wiped`);
       const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });

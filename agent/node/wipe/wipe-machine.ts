@@ -6,7 +6,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import { diskChanged } from '../../../installer/steps/installer-faults.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { type DiskId, idOf } from '../../../rack/machines/choosing/resolve-disk.ts';
-import { takesItselfForInstalled } from '../../../rack/machines/machine-faults.ts';
+import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 
 const runsFromDisk = defineFault<{ name: string; stage: string }>('installer/wipe-of-running', {
   kind: 'operator',
@@ -17,7 +17,7 @@ const runsFromDisk = defineFault<{ name: string; stage: string }>('installer/wip
     `Use rackwright reset ${name} RACKFILE, which removes it from its cluster before wiping its disk.`,
 });
 
-const oldDiskNameless = defineFault<{ name: string; disk: string }>('installer/old-disk-nameless', {
+const oldDiskUnidentifiable = defineFault<{ name: string; disk: string }>('installer/old-disk-nameless', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, disk }) => `${name} has an old Talos install on ${disk}, which has no unique serial number or WWID`,
@@ -39,7 +39,7 @@ export function oldDiskOf(name: string, { mode, stage, systemDisk, disks }: Talo
   const disk = disks.find((one) => one.name === systemDisk);
   if (disk === undefined) return undefined;
   const id = idOf(disk, disks);
-  if (id === undefined) throw oldDiskNameless({ name, disk: disk.path });
+  if (id === undefined) throw oldDiskUnidentifiable({ name, disk: disk.path });
   return { disk, id };
 }
 
@@ -68,7 +68,7 @@ export const wipeMachine = ({ entry, approved, find, wipe }: WipeMachine): Step 
       const { stage, holdsMeta } = observation;
       const old = oldDiskOf(name, observation);
       if (stage !== 'maintenance') return blocked(`is in maintenance mode, still in stage ${stage}`);
-      if (old === undefined) return holdsMeta ? blocked(takesItselfForInstalled(name)) : done;
+      if (old === undefined) return holdsMeta ? blocked(powerCycleRequired(name)) : done;
       if (old.id !== approved) throw diskChanged({ name, approved: approved ?? 'none', now: old.id });
       return todo(`has an old Talos install on ${old.disk.path}`, { found: { observation, old } });
     },

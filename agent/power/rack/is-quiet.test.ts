@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { isQuiet } from './is-quiet.ts';
+import { isQuiesced } from './is-quiet.ts';
 import type { SwitchedMachine } from './rack-plans.ts';
 
 const machine = (name: string, state: string) =>
@@ -14,5 +14,5 @@ it.each([
   const nodes = ['cp-1', 'node-1'].map((name) => ({ metadata: { name }, spec: { unschedulable } }));
   const kube: UseKube = (use) => use({ list: async () => nodes } as never);
   const rack = { workers: [machine('node-1', state)], controlPlanes: [machine('cp-1', 'on')], kube };
-  expect(await isQuiet(rack, new AbortController().signal)).toBe(expected);
+  expect(await isQuiesced(rack, new AbortController().signal)).toBe(expected);
 });

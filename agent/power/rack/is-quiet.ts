@@ -5,7 +5,7 @@ import type { RackPlan } from './rack-plans.ts';
  * Whether an earlier run has already backed up, released the volumes and powered off the workers, so that volume state
  * can no longer be queried. Workers may be off for other reasons, but only such a run has also cordoned every node.
  */
-export async function isQuiet(
+export async function isQuiesced(
   { workers, controlPlanes, kube }: Omit<RackPlan, 'clock'>,
   signal: AbortSignal,
 ): Promise<boolean> {

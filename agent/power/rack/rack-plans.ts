@@ -7,10 +7,10 @@ import { plural } from '../../../core/values/plural.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { switchOff } from '../../../rack/power/switch-off.ts';
-import { switchOn } from '../../../rack/power/switch-on.ts';
-import { cordonForUpgrade, uncordonAfterUpgrade } from '../../disruption/cordon.ts';
-import { volumesWhole } from '../../disruption/volumes/volumes-whole.ts';
+import { powerOffStep } from '../../../rack/power/switch-off.ts';
+import { powerOnStep } from '../../../rack/power/switch-on.ts';
+import { cordonNode, uncordonNode } from '../../disruption/cordon.ts';
+import { waitForReplicas } from '../../disruption/volumes/volumes-whole.ts';
 import { releaseVolumes } from './release-volumes.ts';
 
 export interface SwitchedMachine {
@@ -29,11 +29,17 @@ export interface RackPlan {
 const ids = (steps: Plan): readonly string[] => steps.map(({ id }) => id);
 
 /** Steps that quiesce the cluster before the first machine is powered off. */
-function quietPlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
-  const whole = volumesWhole('volumes-whole', { kube, after: ids(first) });
-  const cordons = names.map((name) => cordonForUpgrade(name, kube, [whole.id]));
+function quiescePlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
+  const whole = waitForReplicas('volumes-whole', { kube, after: ids(first) });
+  const cordons = names.map((name) => cordonNode(name, kube, [whole.id]));
   const released = releaseVolumes(names, { kube, after: ids(cordons) });
-  return [...first, whole, ...cordons, released, volumesWhole('volumes-still-whole', { kube, after: [released.id] })];
+  return [
+    ...first,
+    whole,
+    ...cordons,
+    released,
+    waitForReplicas('volumes-still-whole', { kube, after: [released.id] }),
+  ];
 }
 
 /**
@@ -42,9 +48,9 @@ function quietPlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
  */
 export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, first: Plan | undefined): Plan {
   const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
-  const quiet = first === undefined ? [] : quietPlan(names, kube, first);
+  const quiet = first === undefined ? [] : quiescePlan(names, kube, first);
   const off = ({ entry, power }: SwitchedMachine, after: readonly string[]) =>
-    switchOff({ name: entry.name, power, clock, how: 'gently', after });
+    powerOffStep({ name: entry.name, power, clock, how: 'gently', after });
   let before = ids(quiet.slice(-1));
   const workersOff = workers.map((one) => off(one, before));
   if (workersOff.length > 0) before = ids(workersOff);
@@ -61,33 +67,34 @@ export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, f
  * the nodes that hold volumes are back.
  */
 export function rackOnPlan({ workers, controlPlanes, kube, clock }: RackPlan, hasVolumes: boolean): Plan {
-  const on = ({ entry, power }: SwitchedMachine, after: readonly string[]) => switchOn({ entry, power, clock, after });
+  const on = ({ entry, power }: SwitchedMachine, after: readonly string[]) =>
+    powerOnStep({ entry, power, clock, after });
   // Runs in parallel with the power-on steps, so that one dead control plane does not block the rest.
   const api = { ...checkApi({ kube, after: [] }), timeout: minutes(45) };
   const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
-  const back = nodesBack(names, { kube, clock, after: [api.id] });
-  const uncordons = names.map((name) => uncordonAfterUpgrade(name, kube, [back.id]));
+  const back = waitForNodesReady(names, { kube, clock, after: [api.id] });
+  const uncordons = names.map((name) => uncordonNode(name, kube, [back.id]));
   return [
     ...controlPlanes.map((one) => on(one, [])),
     api,
     ...workers.map((one) => on(one, [api.id])),
     back,
     ...uncordons,
-    ...(hasVolumes ? [volumesWhole('volumes-whole', { kube, after: ids(uncordons) })] : []),
+    ...(hasVolumes ? [waitForReplicas('volumes-whole', { kube, after: ids(uncordons) })] : []),
   ];
 }
 
 /** Large servers take ten minutes to boot. After this long, missing nodes no longer block the others. */
-const longestWait: Millis = minutes(20);
+const nodesReadyTimeout: Millis = minutes(20);
 
-function nodesBack(
+function waitForNodesReady(
   names: readonly string[],
   { kube, clock, after }: Pick<RackPlan, 'kube' | 'clock'> & { readonly after: readonly string[] },
 ): Step {
   let since: Millis | undefined;
   return {
     id: 'nodes-back',
-    title: `Wait up to ${longestWait / minutes(1)} minutes for ${plural(names.length, 'node')} to be Ready`,
+    title: `Wait up to ${nodesReadyTimeout / minutes(1)} minutes for ${plural(names.length, 'node')} to be Ready`,
     after,
     timeout: minutes(45),
     check: (_past, signal) =>
@@ -98,7 +105,7 @@ function nodesBack(
           const is = nodeReadiness(node);
           return is.kind === 'ready' || !names.includes(node.metadata.name) ? [] : [is.reason];
         });
-        return away.length === 0 || clock.monotonic() - since >= longestWait ? done : blocked(away.join('; '));
+        return away.length === 0 || clock.monotonic() - since >= nodesReadyTimeout ? done : blocked(away.join('; '));
       }),
   };
 }

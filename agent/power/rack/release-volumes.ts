@@ -3,10 +3,10 @@ import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { volumesInUse } from '../../disruption/drain/drain-node.ts';
-import { mustLeave, type Pod, podName } from '../../disruption/drain/pod.ts';
+import { needsEviction, type Pod, podName } from '../../disruption/drain/pod.ts';
 
 /** Allows time for databases to flush to disk. */
-const patience: Millis = minutes(30);
+const releaseTimeout: Millis = minutes(30);
 
 /**
  * Step that stops all pods with volumes and waits for the volumes to detach, so that no replica falls behind as
@@ -19,13 +19,13 @@ export function releaseVolumes(
 ): Step {
   const using = async (client: KubeClient, signal: AbortSignal) =>
     ((await client.list('v1', 'Pod', undefined, signal)) as readonly Pod[]).filter(
-      (pod) => names.some((name) => mustLeave(pod, name)) && (pod.spec?.volumes ?? []).some(isClaim),
+      (pod) => names.some((name) => needsEviction(pod, name)) && (pod.spec?.volumes ?? []).some(isClaim),
     );
   return {
     id: 'release-volumes',
     title: 'Delete pods that use volumes',
     after,
-    timeout: patience,
+    timeout: releaseTimeout,
     check: (_past, signal) =>
       kube(async (client) => {
         const pods = await using(client, signal);

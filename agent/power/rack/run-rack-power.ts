@@ -1,18 +1,18 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { ensureSwitched } from '../../../rack/power/ensure-switched.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { requirePowerControl } from '../../../rack/power/ensure-switched.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import { mayHaveVolumes } from '../../disruption/volumes/volumes-after-return.ts';
-import { volumesWhole } from '../../disruption/volumes/volumes-whole.ts';
-import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
-import { backupSite } from '../../etcd/backup/backup-site.ts';
-import { removedMeantBy } from '../../node/returned/removed-meant-by.ts';
-import { isQuiet } from './is-quiet.ts';
+import { waitForReplicas } from '../../disruption/volumes/volumes-whole.ts';
+import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { backupDeps } from '../../etcd/backup/backup-site.ts';
+import { removedMachineFor } from '../../node/returned/removed-meant-by.ts';
+import { isQuiesced } from './is-quiet.ts';
 import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
 
 export interface RackPowerOptions extends RackOptions {
@@ -25,7 +25,7 @@ export const runRackPower = (options: RackPowerOptions, ports: RackPorts): Promi
   runOnRack(options, ports, (complete) =>
     operate({
       // Listed so that the operator can override its gate.
-      steps: async ({ cluster }) => [volumesWhole('volumes-whole', { kube: cluster.kube, after: [] })],
+      steps: async ({ cluster }) => [waitForReplicas('volumes-whole', { kube: cluster.kube, after: [] })],
       propose: (rack) => propose(rack, complete),
     }),
   );
@@ -34,10 +34,10 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
   const { options, cluster, ports, claim, watch } = rack;
   const { spec } = options.rackFile;
   // Removed machines are no longer part of the rack and must not be powered on.
-  const machines = spec.machines.filter((entry) => removedMeantBy(rack, entry) === undefined);
+  const machines = spec.machines.filter((entry) => removedMachineFor(rack, entry) === undefined);
   const switched: SwitchedMachine[] = [];
-  for (const entry of machines) switched.push({ entry, power: ensureSwitched(entry, await rack.power(entry)) });
-  const isKubeThere = wish === 'off' && (await isKubernetesThere(rack));
+  for (const entry of machines) switched.push({ entry, power: requirePowerControl(entry, await rack.power(entry)) });
+  const isKubeReachable = wish === 'off' && (await isKubernetesReachable(rack));
   const leader = wish === 'off' ? await leaderAmong(rack, machines) : undefined;
   const those = (role: MachineSpec['role']) => switched.filter(({ entry }) => entry.role === role);
   const plan = {
@@ -46,11 +46,11 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
       (one, other) => Number(one.entry.name === leader) - Number(other.entry.name === leader),
     ),
   };
-  const isPrepared = isKubeThere && (await isQuiet(plan, options.stop));
+  const isPrepared = isKubeReachable && (await isQuiesced(plan, options.stop));
   const planNow = () => {
     if (wish === 'on') return rackOnPlan(plan, mayHaveVolumes(spec));
-    if (!isKubeThere || isPrepared) return rackOffPlan(plan, undefined);
-    return rackOffPlan(plan, [backUpFirst({ ...backupSite(rack), after: [] }), claim.step]);
+    if (!isKubeReachable || isPrepared) return rackOffPlan(plan, undefined);
+    return rackOffPlan(plan, [backupStep({ ...backupDeps(rack), after: [] }), claim.step]);
   };
   const view = await viewPlan(
     { spec: { ...spec, machines }, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
@@ -61,9 +61,9 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
     async ask() {
       if (wish === 'on') return 'nobody';
       // Without Kubernetes, active writers are unknown and no backup is taken, so the rack name has to be typed.
-      return isKubeThere
-        ? askApproval(view, [], approval)
-        : askApproval(view, [spec.name], approval, 'powers off, while Kubernetes is unreachable,');
+      return isKubeReachable
+        ? requestApproval(view, [], approval)
+        : requestApproval(view, [spec.name], approval, 'powers off, while Kubernetes is unreachable,');
     },
     assumed: undefined,
     plan: planNow,

@@ -5,8 +5,8 @@ import { minutes } from '../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { readBootEntries } from '../../../talos/index.ts';
-import { handOver } from '../../disruption/forfeit-leadership.ts';
-import type { GoingDown } from '../../disruption/gates/going-down-gates.ts';
+import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
+import type { ShutdownState } from '../../disruption/gates/going-down-gates.ts';
 import { ensureSameMachine } from '../../etcd/member/ensure-same-machine.ts';
 import { wipeEtcd } from '../../etcd/member/wipe-etcd.ts';
 
@@ -16,16 +16,16 @@ export interface RebootMachine {
   readonly entry: MachineSpec;
   readonly find: FindMachine;
   readonly talos: ClusterAccess['talos'];
-  readonly gates: readonly Gate<GoingDown>[];
+  readonly gates: readonly Gate<ShutdownState>[];
   /** Whether to wipe the partition with the etcd data during the reboot. */
-  readonly isEmptying: boolean;
+  readonly wipesEtcdData: boolean;
 }
 
 /** Step that reboots a control plane. It is done once the boot ID differs from the one recorded with the request. */
-export const rebootMachine = ({ entry, find, talos, gates, isEmptying }: RebootMachine): Step =>
-  defineStep<GoingDown>({
+export const rebootMachine = ({ entry, find, talos, gates, wipesEtcdData }: RebootMachine): Step =>
+  defineStep<ShutdownState>({
     id: rebootStepId(entry.name),
-    title: `Reboot ${entry.name}${isEmptying ? ' and wipe its etcd data' : ''}`,
+    title: `Reboot ${entry.name}${wipesEtcdData ? ' and wipe its etcd data' : ''}`,
     machine: entry.name,
     after: [],
     timeout: minutes(30),
@@ -46,9 +46,9 @@ export const rebootMachine = ({ entry, find, talos, gates, isEmptying }: RebootM
     },
     apply: ({ observation }, signal) =>
       talos(entry, async (client) => {
-        if (isEmptying) return wipeEtcd(client, observation, signal);
+        if (wipesEtcdData) return wipeEtcd(client, observation, signal);
         await ensureSameMachine(client, observation, signal);
-        await handOver(client, signal);
+        await forfeitEtcdLeadership(client, signal);
         await client.reboot('DEFAULT', { signal });
       }),
   });

@@ -3,7 +3,7 @@ import { inSequence } from '../../../core/plan/in-sequence.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { findEtcdData } from '../../../rack/access/ask-etcd.ts';
-import { askEtcdWithout } from '../../../rack/access/etcd-cluster.ts';
+import { queryEtcdClusterWithout } from '../../../rack/access/etcd-cluster.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import { forgetSteps } from '../../../rack/memory/forget-steps.ts';
@@ -13,25 +13,25 @@ import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { readStage } from '../../../talos/index.ts';
-import { uncordonAfterUpgrade } from '../../disruption/cordon.ts';
-import { emptyMachine } from '../../disruption/cordon-and-drain.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
-import { goingDownGates } from '../../disruption/gates/going-down-gates.ts';
-import { noMemberGate } from '../../disruption/gates/no-member-gate.ts';
-import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
-import { settleUpgrade } from '../../disruption/wait-healthy.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
-import { joinMember } from '../../etcd/member/join-member.ts';
-import { memberSite } from '../../etcd/member/member-site.ts';
-import { besideVip } from './beside-vip.ts';
-import { isCutOff } from './is-cut-off.ts';
+import { uncordonNode } from '../../disruption/cordon.ts';
+import { cordonAndDrain } from '../../disruption/cordon-and-drain.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
+import { shutdownGates } from '../../disruption/gates/going-down-gates.ts';
+import { notEtcdMemberGate } from '../../disruption/gates/no-member-gate.ts';
+import { checkVolumesAfterReboot } from '../../disruption/volumes/volumes-after-return.ts';
+import { waitHealthy } from '../../disruption/wait-healthy.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { waitForVotingMember } from '../../etcd/member/join-member.ts';
+import { memberDeps } from '../../etcd/member/member-site.ts';
+import { bypassVip } from './beside-vip.ts';
+import { isMemberLeaderless } from './is-cut-off.ts';
 import { rebootMachine, rebootStepId } from './reboot-machine.ts';
 
-export interface RebootWish extends Pick<Allowances, 'offlineBecause'> {
+export interface RebootPolicy extends Pick<DisruptionPolicy, 'offlineBecause'> {
   readonly approval: Approval;
 }
 
-const backStepId = (name: string) => `rebooted/${name}`;
+const rebootedStepId = (name: string) => `rebooted/${name}`;
 
 /**
  * Whether a reboot was requested and the node is not uncordoned yet. Being unreachable does not mean that such a
@@ -39,44 +39,44 @@ const backStepId = (name: string) => `rebooted/${name}`;
  */
 export function isRebooting(journal: Pick<Journal, 'pastOf'>, name: string): boolean {
   const { uncertain, confirmed } = journal.pastOf(rebootStepId(name));
-  return (uncertain || confirmed) && !journal.pastOf(backStepId(name)).confirmed;
+  return (uncertain || confirmed) && !journal.pastOf(rebootedStepId(name)).confirmed;
 }
 
 /** Plan that reboots one control plane with the same safeguards as an upgrade. */
 export function rebootPlan(
   rack: OpenRack,
   entry: MachineSpec,
-  { isEmptying = false }: { readonly isEmptying?: boolean } = {},
-  policy: Pick<Allowances, 'offlineBecause'> = { offlineBecause: undefined },
+  { wipesEtcdData = false }: { readonly wipesEtcdData?: boolean } = {},
+  policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
 ): Plan {
   const { cluster, claim, watch, options } = rack;
   const { spec } = options.rackFile;
   const { name } = entry;
-  const { controlPlanes, backup } = memberSite(rack);
+  const { controlPlanes, backup } = memberDeps(rack);
   const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
   const find = machineFinder({ spec, ...watch });
   const deps = { spec, cluster, claim, askEtcd, find, clock: rack.ports.clock };
-  const askRest = async (signal: AbortSignal) =>
-    (await isCutOff(cluster, entry, signal))
-      ? askEtcdWithout(name, controlPlanes, cluster.talos, signal)
+  const queryRemainingMembers = async (signal: AbortSignal) =>
+    (await isMemberLeaderless(cluster, entry, signal))
+      ? queryEtcdClusterWithout(name, controlPlanes, cluster.talos, signal)
       : askEtcd(signal);
   const gates = [
-    ...goingDownGates(
+    ...shutdownGates(
       entry,
-      { ...deps, askEtcd: askRest },
+      { ...deps, askEtcd: queryRemainingMembers },
       { offlineBecause: policy.offlineBecause, outageBecause: undefined },
     ),
-    ...(isEmptying ? [noMemberGate(name, askEtcd)] : []),
+    ...(wipesEtcdData ? [notEtcdMemberGate(name, askEtcd)] : []),
   ];
   return inSequence([
     claim.step,
-    backUpFirst({ ...backup, after: [] }),
-    ...emptyMachine(entry, deps, []),
-    rebootMachine({ entry, find, talos: cluster.talos, gates, isEmptying }),
-    joinMember(name, { after: [], ask: askEtcd }),
-    settleUpgrade(entry, deps, { after: [] }),
-    { ...uncordonAfterUpgrade(name, cluster.kube, []), id: backStepId(name) },
-    ...volumesAfterReturn(name, { spec, kube: cluster.kube }, []),
+    backupStep({ ...backup, after: [] }),
+    ...cordonAndDrain(entry, deps, []),
+    rebootMachine({ entry, find, talos: cluster.talos, gates, wipesEtcdData }),
+    waitForVotingMember(name, { after: [], ask: askEtcd }),
+    waitHealthy(entry, deps, { after: [] }),
+    { ...uncordonNode(name, cluster.kube, []), id: rebootedStepId(name) },
+    ...checkVolumesAfterReboot(name, { spec, kube: cluster.kube }, []),
   ]);
 }
 
@@ -87,16 +87,16 @@ export function rebootPlan(
 export const runReboot = (
   open: OpenRack,
   name: string,
-  { approval, offlineBecause }: RebootWish,
+  { approval, offlineBecause }: RebootPolicy,
 ): Promise<RunOutcome> =>
-  besideVip(open, name, async (rack) => {
+  bypassVip(open, name, async (rack) => {
     const { journal, options } = rack;
     const entry = ensureMachine(options.rackFile.spec, name);
-    const isEmptying = await hasVoidData(rack, entry);
+    const wipesEtcdData = await hasStaleEtcdData(rack, entry);
     // A completed earlier reboot did not help, so it does not count.
-    const isAnew = isEmptying || !isRebooting(journal, name);
-    const plan = rebootPlan(rack, entry, { isEmptying }, { offlineBecause });
-    const losing = isEmptying
+    const isNewReboot = wipesEtcdData || !isRebooting(journal, name);
+    const plan = rebootPlan(rack, entry, { wipesEtcdData }, { offlineBecause });
+    const losing = wipesEtcdData
       ? { names: [name], does: 'wipes the etcd data (and, if that is on EPHEMERAL, local pod data) on' }
       : undefined;
     return runProposal(rack, {
@@ -107,8 +107,8 @@ export const runReboot = (
         done: `${name} has rebooted and is a voting etcd member`,
       })),
       async plan(by) {
-        if (isAnew && !options.readOnly)
-          await forgetSteps(journal, [rebootStepId(name), backStepId(name)], `reboot approved by ${by}`);
+        if (isNewReboot && !options.readOnly)
+          await forgetSteps(journal, [rebootStepId(name), rebootedStepId(name)], `reboot approved by ${by}`);
         return plan;
       },
     });
@@ -118,7 +118,7 @@ export const runReboot = (
  * Whether the machine has etcd data but is no longer a member; its etcd can never start with that data. The data is
  * checked first, because a joining machine becomes a member before it has any.
  */
-async function hasVoidData(rack: OpenRack, entry: MachineSpec): Promise<boolean> {
+async function hasStaleEtcdData(rack: OpenRack, entry: MachineSpec): Promise<boolean> {
   const {
     cluster,
     options: { stop },
@@ -129,6 +129,6 @@ async function hasVoidData(rack: OpenRack, entry: MachineSpec): Promise<boolean>
     )
     .catch(() => undefined);
   if (data !== 'some') return false;
-  const { members } = await cluster.etcdCluster(memberSite(rack).controlPlanes, stop);
+  const { members } = await cluster.etcdCluster(memberDeps(rack).controlPlanes, stop);
   return members.length > 0 && !members.some(({ hostname }) => hostname === entry.name);
 }

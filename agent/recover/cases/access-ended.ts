@@ -5,15 +5,15 @@ import { writeKubeconfig, writeTalosconfig } from '../../../rack/access/write-ac
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
-import { lookAtAccess } from '../looking/look-at-access.ts';
+import { inspectAccess } from '../looking/look-at-access.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { byHand } from './by-hand.ts';
+import { manualRecovery } from './by-hand.ts';
 
 /**
  * The kubeconfig is missing, or it or the talosconfig has expired. They are reissued from the encrypted secrets without
  * contacting any machine.
  */
-export const accessEnded: RecoveryCase = {
+export const accessExpired: RecoveryCase = {
   kind: 'access-ended',
   find: ({ badAccess = [] }) =>
     badAccess.length === 0
@@ -21,7 +21,7 @@ export const accessEnded: RecoveryCase = {
       : { says: 'The kubeconfig or talosconfig is missing or has expired', evidence: badAccess.map(({ why }) => why) },
   async recover(rack, { says }, { approval }, { badAccess = [] }) {
     if ((await rack.ports.host.isClockSynchronized()) === false)
-      throw byHand({
+      throw manualRecovery({
         says: `${says}, and this computer's clock is not synchronized`,
         remedy: `Check the clock against another one, then run: ${badAccess.map(({ file }) => `rackwright ${file} --despite-clock`).join('; ')}`,
       });
@@ -44,7 +44,7 @@ function renewAccess(rack: OpenRack, file: keyof AccessFiles): Step {
     after: [],
     timeout: minutes(1),
     async check() {
-      const bad = (await lookAtAccess(rack)).find((one) => one.file === file);
+      const bad = (await inspectAccess(rack)).find((one) => one.file === file);
       return bad === undefined ? done : todo(bad.why);
     },
     async apply() {

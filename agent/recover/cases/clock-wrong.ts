@@ -2,20 +2,20 @@ import { faultFrom } from '../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { askAny } from '../../../rack/access/ask-any.ts';
+import { queryAny } from '../../../rack/access/ask-any.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { configKeeper } from '../../../rack/memory/config-keeper.ts';
+import { configRecorder } from '../../../rack/memory/config-keeper.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { type MachineStage, readStage, withTimeServers } from '../../../talos/index.ts';
-import { type MachineFacts, told } from '../../status/cluster-facts.ts';
+import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { ailment } from './ailment.ts';
-import { byHand } from './by-hand.ts';
+import { perMachineCase } from './ailment.ts';
+import { manualRecovery } from './by-hand.ts';
 
-const lackOfTime = (stage: MachineStage | undefined) =>
+const unmetTimeCondition = (stage: MachineStage | undefined) =>
   stage?.unmetConditions.find((condition) => /^time\b/.test(condition));
 
 /**
@@ -23,12 +23,12 @@ const lackOfTime = (stage: MachineStage | undefined) =>
  * Kubernetes.
  */
 export const clockWrong = (role: MachineFacts['role']): RecoveryCase =>
-  ailment({
+  perMachineCase({
     kind: 'clock-wrong',
     isMisleading: role === 'controlplane',
     seenBy: ({ role: own, talos, etcd }) =>
-      own === role && told(etcd) === undefined && told(talos)?.stage !== 'maintenance'
-        ? lackOfTime(told(talos))
+      own === role && responseOf(etcd) === undefined && responseOf(talos)?.stage !== 'maintenance'
+        ? unmetTimeCondition(responseOf(talos))
         : undefined,
     says: 'has not synchronized its clock, and will not start etcd or the kubelet until it has',
     async recover(rack, { machine = '' }, { approval }) {
@@ -50,13 +50,13 @@ function setClock(rack: OpenRack, entry: MachineSpec): Step {
     timeout: minutes(10),
     check: (_past, signal) =>
       rack.cluster.talos(entry, async (client) => {
-        if (lackOfTime(await readStage(client, { signal })) === undefined) return done;
+        if (unmetTimeCondition(await readStage(client, { signal })) === undefined) return done;
         const running = await readConfig(client, { signal });
         if (running === undefined) return blocked('machine config is not available yet');
         const asked = timeServers.length === 0 ? [undefined] : timeServers;
-        await askAny<string | undefined, unknown>(asked, (server) => client.time(server, { signal })).catch(
+        await queryAny<string | undefined, unknown>(asked, (server) => client.time(server, { signal })).catch(
           (thrown: unknown) => {
-            throw byHand({
+            throw manualRecovery({
               says: `${name} cannot reach any NTP server: ${faultFrom(thrown).message}`,
               remedy:
                 'Allow it to reach them on UDP port 123, or add a reachable server to network.timeServers in the rack file. Then run the same command again.',
@@ -69,7 +69,7 @@ function setClock(rack: OpenRack, entry: MachineSpec): Step {
           : todo('uses different NTP servers', { found: { running, config } });
       }),
     async apply({ running, config }, signal) {
-      await configKeeper(spec, rack)(name, { config, running, isPart: true });
+      await configRecorder(spec, rack)(name, { config, running, isPart: true });
       await rack.cluster.talos(entry, (client) => client.applyConfiguration({ config, mode: 'NO_REBOOT' }, { signal }));
     },
   });

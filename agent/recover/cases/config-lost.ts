@@ -7,47 +7,47 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
 import { leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { forgetInstall } from '../../node/add/forget-install.ts';
-import { machinesOnly } from '../../node/add/machines-only.ts';
-import { type AddWish, proposeNodeAdd } from '../../node/add/run-node-add.ts';
+import { withoutClusterConfirmation } from '../../node/add/machines-only.ts';
+import { type AddPolicy, proposeNodeAdd } from '../../node/add/run-node-add.ts';
 import { isOtherMachine } from '../../node/replace/judge-slot.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
 import { slotOf } from '../../node/replace/slot-of.ts';
 import { deleteNode } from '../../node/reset/leave-kubernetes.ts';
-import { resetSite } from '../../node/reset/reset-site.ts';
+import { resetDeps } from '../../node/reset/reset-site.ts';
 import { proposeWipe } from '../../node/wipe/run-wipe.ts';
-import { type MachineFacts, told } from '../../status/cluster-facts.ts';
+import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { ailment } from './ailment.ts';
+import { perMachineCase } from './ailment.ts';
 
 /** An installed machine is in maintenance mode. It is removed from the cluster and then installed like a new one. */
 export const configLost = (role: MachineFacts['role']): RecoveryCase =>
-  ailment({
+  perMachineCase({
     kind: 'config-lost',
     seenBy: ({ name, role: own, talos }, { memory, installing = [] }) =>
       own === role &&
-      told(talos)?.stage === 'maintenance' &&
-      told(memory)?.installed.has(name) === true &&
+      responseOf(talos)?.stage === 'maintenance' &&
+      responseOf(memory)?.installed.has(name) === true &&
       !installing.includes(name)
         ? 'maintenance mode'
         : undefined,
     says: 'was installed, but has lost its machine config',
-    async recover(rack, { machine = '' }, wish) {
+    async recover(rack, { machine = '' }, policy) {
       const entry = ensureMachine(rack.options.rackFile.spec, machine);
       // A replacement waiting at the address does not prove that the old machine is off.
       if (isOtherMachine(slotOf(rack, entry)))
-        return replaceMachine(rack, entry, machinesOnly(wish, rack.options.rackFile.spec.name));
-      const { etcd, backup, claim } = resetSite(rack, entry, {
-        isKubeThere: true,
+        return replaceMachine(rack, entry, withoutClusterConfirmation(policy, rack.options.rackFile.spec.name));
+      const { etcd, backup, claim } = resetDeps(rack, entry, {
+        isKubeReachable: true,
         isRunning: false,
         approved: undefined,
       });
-      const gates = [blankGate(rack, entry), claim.gate];
+      const gates = [maintenanceModeGate(rack, entry), claim.gate];
       const plan = inSequence([
         claim.step,
-        backUpFirst({ ...backup, after: [] }),
+        backupStep({ ...backup, after: [] }),
         ...[
           leaveEtcd({ ...etcd, entry, after: [] }),
           deleteNode(machine, rack.cluster.kube, []),
@@ -56,38 +56,43 @@ export const configLost = (role: MachineFacts['role']): RecoveryCase =>
       ]);
       const outcome = await runProposal(
         rack,
-        await proposeSteps(rack, plan, { ...wish, machines: [entry], done: `${machine} was removed from the cluster` }),
+        await proposeSteps(rack, plan, {
+          ...policy,
+          machines: [entry],
+          done: `${machine} was removed from the cluster`,
+        }),
       );
-      return outcome.kind === 'done' ? install(rack, entry, wish) : outcome;
+      return outcome.kind === 'done' ? install(rack, entry, policy) : outcome;
     },
   });
 
 /** An install was interrupted or never started. */
-export const halfInstalled: RecoveryCase = ailment({
+export const halfInstalled: RecoveryCase = perMachineCase({
   kind: 'half-installed',
   seenBy({ name, talos }, { memory, installing = [] }) {
     if (installing.includes(name)) return 'its install started but was never confirmed';
-    const isWaiting = told(talos)?.stage === 'maintenance' && told(memory)?.installed.has(name) === false;
+    const isWaiting = responseOf(talos)?.stage === 'maintenance' && responseOf(memory)?.installed.has(name) === false;
     return isWaiting ? 'it is in maintenance mode' : undefined;
   },
   says: 'is in the rack file, but not installed',
-  recover: (rack, { machine = '' }, wish) => install(rack, ensureMachine(rack.options.rackFile.spec, machine), wish),
+  recover: (rack, { machine = '' }, policy) =>
+    install(rack, ensureMachine(rack.options.rackFile.spec, machine), policy),
 });
 
-async function install(rack: OpenRack, entry: MachineSpec, given: AddWish): Promise<RunOutcome> {
+async function install(rack: OpenRack, entry: MachineSpec, given: AddPolicy): Promise<RunOutcome> {
   const { options, watch } = rack;
-  const wish = machinesOnly(given, options.rackFile.spec.name);
+  const policy = withoutClusterConfirmation(given, options.rackFile.spec.name);
   const seen = await machineFinder({ ...options.rackFile, ...watch })(entry, options.stop).catch(() => undefined);
   if (seen?.stage === 'maintenance' && (seen.systemDisk !== undefined || seen.holdsMeta)) {
-    const wipe = await proposeWipe(rack, { ...options, ...wish, machine: entry.name });
+    const wipe = await proposeWipe(rack, { ...options, ...policy, machine: entry.name });
     const outcome = 'early' in wipe ? wipe.early : await runProposal(rack, wipe);
     if (outcome.kind !== 'done') return outcome;
   }
-  const proposal = await proposeNodeAdd(rack, wish, entry.name);
+  const proposal = await proposeNodeAdd(rack, policy, entry.name);
   return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
 }
 
-const blankGate = ({ options, watch }: OpenRack, entry: MachineSpec): Gate => ({
+const maintenanceModeGate = ({ options, watch }: OpenRack, entry: MachineSpec): Gate => ({
   id: 'still-blank',
   title: 'The machine is still in maintenance mode',
   isFinal: true,

@@ -1,8 +1,8 @@
 import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { machinesOnly } from '../../node/add/machines-only.ts';
+import { withoutClusterConfirmation } from '../../node/add/machines-only.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
-import { isSilent, told } from '../../status/cluster-facts.ts';
+import { isNoResponse, responseOf } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 
@@ -13,16 +13,16 @@ export const controlPlaneDead: RecoveryCase = {
     const { members, majority, voting, hasLeader } = etcdMembership(facts);
     const voters = members.filter(({ isLearner }) => !isLearner).length;
     const dead = members.find(
-      ({ machine, voice }) => voice === undefined && machine !== undefined && isSilent(machine.talos),
+      ({ machine, voice }) => voice === undefined && machine !== undefined && isNoResponse(machine.talos),
     );
     if (!hasLeader || voting < majority || dead?.machine === undefined) return undefined;
     const { name, address, talos } = dead.machine;
-    const node = told(facts.kubernetes)?.nodes.find((one) => one.name === name);
+    const node = responseOf(facts.kubernetes)?.nodes.find((one) => one.name === name);
     return {
       machine: name,
-      says: `${name} is dead, but etcd has quorum: no data is lost, and ${spareOf(voting - majority)}`,
+      says: `${name} is dead, but etcd has quorum: no data is lost, and ${describeFaultTolerance(voting - majority)}`,
       evidence: [
-        `${address}: ${isSilent(talos) ? talos.silence : ''}`,
+        `${address}: ${isNoResponse(talos) ? talos.silence : ''}`,
         `etcd: ${voting}/${voters} members voting, quorum ${majority}`,
         ...(node === undefined ? [] : [`Kubernetes: ${node.problem ?? `${name} is Ready (this can lag by a minute)`}`]),
         ...(facts.switches?.get(name) === 'off'
@@ -31,15 +31,15 @@ export const controlPlaneDead: RecoveryCase = {
       ],
     };
   },
-  recover: (rack, { machine = '' }, wish) =>
+  recover: (rack, { machine = '' }, policy) =>
     replaceMachine(
       rack,
       ensureMachine(rack.options.rackFile.spec, machine),
-      machinesOnly(wish, rack.options.rackFile.spec.name),
+      withoutClusterConfirmation(policy, rack.options.rackFile.spec.name),
     ),
 };
 
-const spareOf = (count: number) =>
+const describeFaultTolerance = (count: number) =>
   count > 0
     ? `etcd tolerates ${plural(count, 'more failure')}`
     : 'etcd tolerates no further failure until it is replaced';

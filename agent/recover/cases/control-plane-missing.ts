@@ -1,8 +1,8 @@
 import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { machinesOnly } from '../../node/add/machines-only.ts';
+import { withoutClusterConfirmation } from '../../node/add/machines-only.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
-import { told } from '../../status/cluster-facts.ts';
+import { responseOf } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 
@@ -11,7 +11,7 @@ export const controlPlaneMissing: RecoveryCase = {
   kind: 'control-plane-missing',
   find(facts) {
     const { members, hasLeader } = etcdMembership(facts);
-    const removed = told(facts.memory)?.removed.filter(({ isReplaced }) => !isReplaced) ?? [];
+    const removed = responseOf(facts.memory)?.removed.filter(({ isReplaced }) => !isReplaced) ?? [];
     const missing = facts.machines.find(
       ({ name, role }) =>
         role === 'controlplane' &&
@@ -27,10 +27,10 @@ export const controlPlaneMissing: RecoveryCase = {
       evidence: [`removed on ${was.at} (${was.macs.join(' ')})`, `etcd has ${plural(members.length, 'member')}`],
     };
   },
-  recover: (rack, { machine = '' }, wish) =>
+  recover: (rack, { machine = '' }, policy) =>
     replaceMachine(
       rack,
       ensureMachine(rack.options.rackFile.spec, machine),
-      machinesOnly(wish, rack.options.rackFile.spec.name),
+      withoutClusterConfirmation(policy, rack.options.rackFile.spec.name),
     ),
 };

@@ -2,7 +2,7 @@ import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { shutDownReturned } from '../../node/returned/shut-down-returned.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { byHand } from './by-hand.ts';
+import { manualRecovery } from './by-hand.ts';
 
 /** A removed machine has booted from its old disk. Its responses would be mistaken for those of its replacement. */
 export const removedReturned: RecoveryCase = {
@@ -19,7 +19,10 @@ export const removedReturned: RecoveryCase = {
   async recover(rack, { says }, { approval }, { returned: [first] = [] }) {
     const [like] = rack.options.rackFile.spec.machines;
     if (first?.address === undefined || like === undefined)
-      throw byHand({ says, remedy: 'It cannot be reached at its address from here. Unplug it and wipe its disk.' });
+      throw manualRecovery({
+        says,
+        remedy: 'It cannot be reached at its address from here. Unplug it and wipe its disk.',
+      });
     const done = `the removed ${first.name} has shut down; keep it unplugged until its disk is wiped`;
     return runProposal(
       rack,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { well } from '../../status/testing/well-cluster.ts';
+import { healthyCluster } from '../../status/testing/well-cluster.ts';
 import { vipLost } from './shared-address.ts';
 
 const { vip, interface: name } = spec.network;
@@ -38,6 +38,6 @@ it.each([
   ['no config has it', ours, neighbour, 'the VIP is assigned to no control plane'],
 ])('reboots nothing for a lost VIP when %s', async (_when, holder, address, says) => {
   await expect(
-    vipLost.recover(rackWhere(holder, address), { says: '', evidence: [] }, {} as never, well),
+    vipLost.recover(rackWhere(holder, address), { says: '', evidence: [] }, {} as never, healthyCluster),
   ).rejects.toThrow(says);
 });

@@ -3,30 +3,30 @@ import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { findAddressHolder } from '../../../installer/checks/probes/find-address-holder.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
-import { memberSite } from '../../etcd/member/member-site.ts';
-import type { RebootWish } from '../../power/reboot/run-reboot.ts';
+import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
+import { memberDeps } from '../../etcd/member/member-site.ts';
+import type { RebootPolicy } from '../../power/reboot/run-reboot.ts';
 import { runReboot } from '../../power/reboot/run-reboot.ts';
-import { lookAtVip, type VipFacts } from '../looking/look-at-vip.ts';
+import { inspectVip, type VipFacts } from '../looking/look-at-vip.ts';
 import { vipCandidates } from '../looking/vip-candidates.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { byHand } from './by-hand.ts';
+import { manualRecovery } from './by-hand.ts';
 
 /** The VIP election uses a 60 s etcd lease, so after a crash the VIP has moved by then. */
-const patience: Millis = seconds(90);
+const failoverTimeout: Millis = seconds(90);
 
 const isDoubled = ({ holders }: VipFacts) => holders.length > 1;
-const isLost = ({ servedOnlyBy }: VipFacts) => servedOnlyBy.length > 0;
-const isWell = (vip: VipFacts) => !isDoubled(vip) && !isLost(vip);
-const evidenceOf = ({ holders, servedOnlyBy }: VipFacts) => [
+const isLost = ({ servedDirectlyBy }: VipFacts) => servedDirectlyBy.length > 0;
+const isVipHealthy = (vip: VipFacts) => !isDoubled(vip) && !isLost(vip);
+const evidenceOf = ({ holders, servedDirectlyBy }: VipFacts) => [
   `the VIP is assigned to ${holders.join(' and ') || 'no control plane'}`,
-  ...servedOnlyBy.map((name) => `the Kubernetes API responds on ${name}`),
+  ...servedDirectlyBy.map((name) => `the Kubernetes API responds on ${name}`),
 ];
 
 const caseOf = (kind: string, says: string, isSo: (vip: VipFacts) => boolean): RecoveryCase => ({
   kind,
   find: ({ vip }) => (vip !== undefined && isSo(vip) ? { says, evidence: evidenceOf(vip) } : undefined),
-  recover: (rack, _finding, wish) => moveVip(rack, wish),
+  recover: (rack, _finding, policy) => moveVip(rack, policy),
 });
 
 export const vipDoubled = caseOf('vip-doubled', 'The VIP is assigned to more than one control plane', isDoubled);
@@ -36,22 +36,22 @@ export const vipLost = caseOf('vip-lost', 'The Kubernetes API is unreachable at 
  * Reboots the VIP holders one at a time until the VIP works. Talos has no call to release the VIP, and does not report
  * which node won the election.
  */
-async function moveVip(rack: OpenRack, wish: RebootWish): Promise<RunOutcome> {
+async function moveVip(rack: OpenRack, policy: RebootPolicy): Promise<RunOutcome> {
   const { pause, emit } = rack.options;
   emit({ type: 'plan.doubted', reason: 'Waiting up to 90s for the VIP to fail over by itself.' });
   let vip = await settledVip(rack);
-  if (!isWell(vip)) await ensureNoStranger(rack);
-  const suspects = vip.holders.length > 0 || isWell(vip) ? vip.holders : await vipCandidates(rack);
+  if (!isVipHealthy(vip)) await ensureNoAddressConflict(rack);
+  const suspects = vip.holders.length > 0 || isVipHealthy(vip) ? vip.holders : await vipCandidates(rack);
   for (const name of suspects) {
-    if (isWell(vip) || pause.aborted) break;
-    const outcome = await runReboot(rack, name, wish);
+    if (isVipHealthy(vip) || pause.aborted) break;
+    const outcome = await runReboot(rack, name, policy);
     if (outcome.kind !== 'done') return outcome;
     vip = await settledVip(rack);
   }
   if (pause.aborted) return { kind: 'interrupted' };
-  if (isWell(vip) && vip.holders.length === 1 && (await isKubernetesThere(rack)))
+  if (isVipHealthy(vip) && vip.holders.length === 1 && (await isKubernetesReachable(rack)))
     return { kind: 'done', what: `${vip.holders.join()} holds the VIP, and the Kubernetes API responds there` };
-  throw byHand({
+  throw manualRecovery({
     says: `The VIP is still not working: ${evidenceOf(vip).join('; ')}`,
     remedy:
       'rackwright diff shows whether the machine configs have the VIP, and on which link. Check that the network switch allows an address to move between ports.',
@@ -60,30 +60,30 @@ async function moveVip(rack: OpenRack, wish: RebootWish): Promise<RunOutcome> {
 
 async function settledVip(rack: OpenRack): Promise<VipFacts> {
   const { clock } = rack.ports;
-  const until = clock.monotonic() + patience;
+  const until = clock.monotonic() + failoverTimeout;
   for (;;) {
-    const vip = await lookAtVip(rack, memberSite(rack).controlPlanes);
-    if (isWell(vip) || clock.monotonic() >= until || rack.options.pause.aborted) return vip;
+    const vip = await inspectVip(rack, memberDeps(rack).controlPlanes);
+    if (isVipHealthy(vip) || clock.monotonic() >= until || rack.options.pause.aborted) return vip;
     await clock.sleep(seconds(5), rack.options.pause);
   }
 }
 
 /** Throws if a host other than a control plane uses the VIP, which no reboot can fix. */
-async function ensureNoStranger(rack: OpenRack): Promise<void> {
+async function ensureNoAddressConflict(rack: OpenRack): Promise<void> {
   const { vip, interface: interfaceName } = rack.options.rackFile.spec.network;
-  const expected = memberSite(rack).controlPlanes.flatMap(({ name }) =>
+  const expected = memberDeps(rack).controlPlanes.flatMap(({ name }) =>
     rack.memory.installOf(name).macs.flatMap((mac) => parseMac(mac) ?? []),
   );
   const answer = await findAddressHolder(vip, { ...rack.ports, interfaceName, expected }, rack.options.pause);
   if (answer.kind === 'unasked')
     rack.options.emit({ type: 'plan.doubted', reason: `Cannot tell whether another host uses ${vip}: ${answer.why}.` });
   if (answer.kind === 'ourselves')
-    throw byHand({
+    throw manualRecovery({
       says: `This computer has the VIP ${vip}`,
       remedy: `Assign a different address to ${interfaceName}.`,
     });
   if (answer.kind === 'somebody' && !expected.includes(answer.mac))
-    throw byHand({
+    throw manualRecovery({
       says: `${answer.mac} responds at the VIP ${vip}, but is not a control plane`,
       remedy: "Find its port in the switch's MAC address table, and give that host a different address.",
     });

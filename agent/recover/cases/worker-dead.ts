@@ -1,11 +1,11 @@
 import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
-import { isSilent, told } from '../../status/cluster-facts.ts';
-import { copyElsewhere } from '../out-of-service/copy-elsewhere.ts';
+import { isNoResponse, responseOf } from '../../status/cluster-facts.ts';
+import { replicateElsewhere } from '../out-of-service/copy-elsewhere.ts';
 import { proposeInService, proposeOutOfService } from '../out-of-service/propose-service.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { ailment } from './ailment.ts';
+import { perMachineCase } from './ailment.ts';
 
 /**
  * A worker is unreachable for both Rackwright and Kubernetes. Decided by evidence, not by a timer: if its kubelet still
@@ -14,10 +14,10 @@ import { ailment } from './ailment.ts';
 export const workerDead: RecoveryCase = {
   kind: 'worker-dead',
   find({ machines, kubernetes }) {
-    const nodes = told(kubernetes)?.nodes ?? [];
+    const nodes = responseOf(kubernetes)?.nodes ?? [];
     for (const { name, role, address, talos } of machines) {
       const node = nodes.find((one) => one.name === name);
-      if (role !== 'worker' || !isSilent(talos) || node?.problem === undefined || node.isOutOfService) continue;
+      if (role !== 'worker' || !isNoResponse(talos) || node?.problem === undefined || node.isOutOfService) continue;
       return {
         machine: name,
         says: `${name} is dead: its pods are stuck, and so are pods that need its volumes`,
@@ -26,31 +26,33 @@ export const workerDead: RecoveryCase = {
     }
     return undefined;
   },
-  recover: async (rack, { machine = '' }, wish) =>
-    runProposal(rack, await proposeOutOfService(rack, ensureMachine(rack.options.rackFile.spec, machine), wish)),
+  recover: async (rack, { machine = '' }, policy) =>
+    runProposal(rack, await proposeOutOfService(rack, ensureMachine(rack.options.rackFile.spec, machine), policy)),
 };
 
 /** A machine that was taken out of service is reachable again. */
 export const machineBack: RecoveryCase = {
   kind: 'machine-back',
   find({ machines, kubernetes }) {
-    const node = told(kubernetes)?.nodes.find(
+    const node = responseOf(kubernetes)?.nodes.find(
       ({ name, isOutOfService, problem }) =>
-        isOutOfService && problem === undefined && machines.some((one) => one.name === name && !isSilent(one.talos)),
+        isOutOfService &&
+        problem === undefined &&
+        machines.some((one) => one.name === name && !isNoResponse(one.talos)),
     );
     if (node === undefined) return undefined;
     const says = `${node.name} is back, but gets no pods because it is tainted out-of-service`;
     return { machine: node.name, says, evidence: [`Kubernetes: ${node.name} is Ready and out of service`] };
   },
-  recover: async (rack, { machine = '' }, wish) =>
-    runProposal(rack, await proposeInService(rack, ensureMachine(rack.options.rackFile.spec, machine), wish)),
+  recover: async (rack, { machine = '' }, policy) =>
+    runProposal(rack, await proposeInService(rack, ensureMachine(rack.options.rackFile.spec, machine), policy)),
 };
 
 /**
  * Volumes lack the replicas of an out-of-service worker. Only the operator knows whether it will be back soon, and can
  * decline the plan if so.
  */
-export const workerAway: RecoveryCase = ailment({
+export const workerAway: RecoveryCase = perMachineCase({
   kind: 'worker-away',
   seenBy({ name }, { shortages }) {
     const volumes = shortages?.get(name) ?? [];
@@ -59,6 +61,6 @@ export const workerAway: RecoveryCase = ailment({
       : `${plural(volumes.length, 'volume')} missing replicas: ${volumes.slice(0, 5).join(', ')}`;
   },
   says: 'is out of service, and volumes are missing its replicas: unless it is back soon, they need new ones',
-  recover: (rack, { machine = '' }, wish) =>
-    copyElsewhere(rack, ensureMachine(rack.options.rackFile.spec, machine), wish),
+  recover: (rack, { machine = '' }, policy) =>
+    replicateElsewhere(rack, ensureMachine(rack.options.rackFile.spec, machine), policy),
 });

@@ -7,7 +7,7 @@ import { clusterSecrets } from '../../../rack/memory/sealed/cluster-secrets.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { lookAtAccess } from './look-at-access.ts';
+import { inspectAccess } from './look-at-access.ts';
 
 it('flags a kubeconfig and a talosconfig only once their certificates have expired', async () => {
   const ports = { files: new MemoryFiles(), clock: new VirtualClock(), random: trueRandom };
@@ -19,7 +19,7 @@ it('flags a kubeconfig and a talosconfig only once their certificates have expir
     await writeKubeconfig({ ...request, path: accessFiles.kubeconfig }, ports);
     await writeTalosconfig({ ...request, path: accessFiles.talosconfig, roles: ['os:admin'] }, ports);
   };
-  const bad = async () => (await lookAtAccess({ accessFiles, ports })).map(({ file }) => file);
+  const bad = async () => (await inspectAccess({ accessFiles, ports })).map(({ file }) => file);
   await write();
   expect(await bad()).toEqual([]);
   await ports.clock.sleep(minutes(61));

@@ -15,7 +15,7 @@ export interface BadAccess {
  * Finds a missing kubeconfig and expired client certificates, by reading local files only. A missing talosconfig is
  * ignored because no command needs it. Unparsable files are ignored too.
  */
-export async function lookAtAccess({
+export async function inspectAccess({
   accessFiles,
   ports: { files, clock },
 }: {
@@ -27,10 +27,10 @@ export async function lookAtAccess({
     const path = accessFiles[file];
     const text = await files.readText(path);
     if (text === undefined && file === 'kubeconfig') bad.push({ file, why: `${path} does not exist` });
-    const ended =
+    const expired =
       text === undefined ? undefined : certificatesIn(file, text, clock).find(({ daysLeft }) => daysLeft < 0);
-    if (ended !== undefined)
-      bad.push({ file, why: `${path} has a certificate that expired ${plural(-ended.daysLeft, 'day')} ago` });
+    if (expired !== undefined)
+      bad.push({ file, why: `${path} has a certificate that expired ${plural(-expired.daysLeft, 'day')} ago` });
   }
   return bad;
 }

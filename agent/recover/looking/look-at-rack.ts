@@ -7,17 +7,17 @@ import { isOtherMachine } from '../../node/replace/judge-slot.ts';
 import { isRemoved, slotOf } from '../../node/replace/slot-of.ts';
 import { findReturned } from '../../node/returned/find-returned.ts';
 import { isRebooting } from '../../power/reboot/run-reboot.ts';
-import { isSilent, type MachineFacts, told } from '../../status/cluster-facts.ts';
+import { isNoResponse, type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
 import { readClusterFacts } from '../../status/read-cluster-facts.ts';
-import { recallFacts } from '../../status/recall-facts.ts';
+import { readJournalFacts } from '../../status/recall-facts.ts';
 import type { RecoveryFacts } from '../recovery-case.ts';
-import { lookAtAccess } from './look-at-access.ts';
-import { lookAtShortages } from './look-at-shortages.ts';
-import { lookAtSwitches } from './look-at-switches.ts';
-import { lookAtVip } from './look-at-vip.ts';
+import { inspectAccess } from './look-at-access.ts';
+import { inspectReplicaShortages } from './look-at-shortages.ts';
+import { inspectPowerStates } from './look-at-switches.ts';
+import { inspectVip } from './look-at-vip.ts';
 
 /** Collects the facts for `recover`: those of `status`, plus the ones that take too long for it. */
-export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
+export async function readRecoveryFacts(rack: OpenRack): Promise<RecoveryFacts> {
   const { cluster, options, ports, memory, journal } = rack;
   const {
     rackFile: { spec },
@@ -26,26 +26,26 @@ export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
   } = options;
   const answers = await readClusterFacts({ spec, cluster }, ports.clock);
   const answering = spec.machines.filter(
-    ({ role }, at) => role === 'controlplane' && told(answers.machines[at]?.talos) !== undefined,
+    ({ role }, at) => role === 'controlplane' && responseOf(answers.machines[at]?.talos) !== undefined,
   );
   const slowOf = (entry: MachineSpec) =>
     cluster.talos(entry, (client) => readSlowSyncs(client, ports.clock.now().getTime(), stop)).catch(() => []);
   const [machines, vip, switches, slow] = await Promise.all([
-    Promise.all(answers.machines.map((machine) => findElsewhere(rack, machine))),
-    lookAtVip(rack, answering),
-    lookAtSwitches(rack, answers.machines),
+    Promise.all(answers.machines.map((machine) => findInMaintenanceMode(rack, machine))),
+    inspectVip(rack, answering),
+    inspectPowerStates(rack, answers.machines),
     Promise.all(answering.map(async (entry) => [entry.name, await slowOf(entry)] as const)),
   ]);
   const names = spec.machines.map(({ name }) => name);
   return {
     ...{ ...answers, machines, vip, switches },
-    memory: await recallFacts(`${stateDirectory}/journal.jsonl`, spec, ports),
+    memory: await readJournalFacts(`${stateDirectory}/journal.jsonl`, spec, ports),
     restore: memory.restore.stage(),
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
     installing: names.filter((name) => memory.installOf(name).isUncertain),
-    returned: await findReturned(rack, told(answers.kubernetes)?.nodes ?? []),
-    shortages: await lookAtShortages(rack, answers),
-    badAccess: await lookAtAccess(rack),
+    returned: await findReturned(rack, responseOf(answers.kubernetes)?.nodes ?? []),
+    shortages: await inspectReplicaShortages(rack, answers),
+    badAccess: await inspectAccess(rack),
     slowSyncs: new Map(slow),
   };
 }
@@ -54,9 +54,9 @@ export async function lookAtRack(rack: OpenRack): Promise<RecoveryFacts> {
  * Looks for an unreachable machine at its DHCP address, where it is if it has lost its config. A replacement waiting
  * there says nothing about the old machine.
  */
-async function findElsewhere(rack: OpenRack, machine: MachineFacts): Promise<MachineFacts> {
+async function findInMaintenanceMode(rack: OpenRack, machine: MachineFacts): Promise<MachineFacts> {
   const { rackFile, stop } = rack.options;
-  if (!isSilent(machine.talos)) return machine;
+  if (!isNoResponse(machine.talos)) return machine;
   const entry = ensureMachine(rackFile.spec, machine.name);
   const slot = slotOf(rack, entry);
   if (isRemoved(rack, entry.name) || (slot.past.isConfirmed && isOtherMachine(slot))) return machine;

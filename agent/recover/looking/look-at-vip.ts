@@ -2,20 +2,20 @@ import { digText } from '../../../cluster/index.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { resourceKinds } from '../../../talos/index.ts';
-import { findServing } from '../../power/reboot/beside-vip.ts';
+import { findReadyApiServers } from '../../power/reboot/beside-vip.ts';
 
 export interface VipFacts {
   /** The control planes that have the VIP on a link. */
   readonly holders: readonly string[];
   /** If the Kubernetes API is unreachable at the VIP: the control planes that serve it at their own addresses. */
-  readonly servedOnlyBy: readonly string[];
+  readonly servedDirectlyBy: readonly string[];
 }
 
 /**
  * Reads which control planes hold the VIP and whether Kubernetes responds there. An unreachable machine does not count
  * as a holder.
  */
-export async function lookAtVip(
+export async function inspectVip(
   { cluster, options: { rackFile, stop } }: OpenRack,
   controlPlanes: readonly MachineSpec[],
 ): Promise<VipFacts> {
@@ -29,10 +29,10 @@ export async function lookAtVip(
   const [held, isServed, serving] = await Promise.all([
     Promise.all(controlPlanes.map(has)),
     cluster.kube((client) => client.readyz(stop)).catch(() => false),
-    findServing(cluster, controlPlanes, stop),
+    findReadyApiServers(cluster, controlPlanes, stop),
   ]);
   return {
     holders: controlPlanes.filter((_, at) => held[at]).map(({ name }) => name),
-    servedOnlyBy: isServed ? [] : serving.map(({ name }) => name),
+    servedDirectlyBy: isServed ? [] : serving.map(({ name }) => name),
   };
 }

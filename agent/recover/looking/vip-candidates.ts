@@ -1,6 +1,6 @@
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { sharedAddressesIn } from '../../../talos/index.ts';
-import { memberSite } from '../../etcd/member/member-site.ts';
+import { vipsInConfig } from '../../../talos/index.ts';
+import { memberDeps } from '../../etcd/member/member-site.ts';
 import { rebootStepId } from '../../power/reboot/reboot-machine.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
 
@@ -11,9 +11,9 @@ import { readConfig } from '../../status/drift/read-running.ts';
 export async function vipCandidates(rack: OpenRack): Promise<readonly string[]> {
   const { rackFile, stop } = rack.options;
   const names: string[] = [];
-  for (const entry of memberSite(rack).controlPlanes) {
+  for (const entry of memberDeps(rack).controlPlanes) {
     const config = await rack.cluster.talos(entry, (client) => readConfig(client, { signal: stop }));
-    if (config !== undefined && sharedAddressesIn(config).includes(rackFile.spec.network.vip)) names.push(entry.name);
+    if (config !== undefined && vipsInConfig(config).includes(rackFile.spec.network.vip)) names.push(entry.name);
   }
   const bootedAt = (name: string) =>
     rack.journal.entries.findLastIndex(

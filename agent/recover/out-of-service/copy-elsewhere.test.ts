@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { MortalRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import type { InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
-import { copyElsewhere } from './copy-elsewhere.ts';
+import { replicateElsewhere } from './copy-elsewhere.ts';
 
-const holders = ({ kubernetes }: MortalRack) => kubernetes.linstor.volumes.copies.get('orders');
+const holders = ({ kubernetes }: InMemoryRack) => kubernetes.linstor.volumes.copies.get('orders');
 
 describe('a volume with a replica on an out-of-service worker', () => {
   it('gets a new replica elsewhere, which the next run waits for after an interruption', async () => {
     const rack = await withDeadWorker({ workers: 5 });
-    expect(await rack.run(copyElsewhere, 'node-1', (_step, leave) => leave())).toBe('interrupted');
-    expect([await rack.run(copyElsewhere, 'node-1'), await rack.run(copyElsewhere, 'node-1')]).toEqual([
+    expect(await rack.run(replicateElsewhere, 'node-1', (_step, leave) => leave())).toBe('interrupted');
+    expect([await rack.run(replicateElsewhere, 'node-1'), await rack.run(replicateElsewhere, 'node-1')]).toEqual([
       'done',
       'shown',
     ]);
@@ -22,7 +22,7 @@ describe('a volume with a replica on an out-of-service worker', () => {
     ['it has no other replica', 1],
   ])('gets no replica and is not reported as repaired when %s', async (_when, copies) => {
     const rack = await withDeadWorker({ copies, workers: 3 });
-    expect([await rack.run(copyElsewhere, 'node-1'), holders(rack)?.length]).toEqual([
+    expect([await rack.run(replicateElsewhere, 'node-1'), holders(rack)?.length]).toEqual([
       'agent/storage-not-mended',
       copies,
     ]);

@@ -1,12 +1,12 @@
-import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
-import { reasonsNotToLose } from '../../node/remove/judge-copies.ts';
-import { type CopyOrder, planCopies } from '../../storage/repair/plan-copies.ts';
+import type { DesiredReplicas, StorageReading } from '../../../cluster/index.ts';
+import { nodeLostBlockers } from '../../node/remove/judge-copies.ts';
+import { planReplicas, type ReplicaChange } from '../../storage/repair/plan-copies.ts';
 
 /** A volume that has too few UpToDate replicas while a machine is absent. */
-export interface Shortage {
+export interface ReplicaShortage {
   readonly resource: string;
   /** Empty while the replicas created by an earlier run are still syncing. */
-  readonly orders: readonly CopyOrder[];
+  readonly orders: readonly ReplicaChange[];
   /** Why the volume cannot get all the replicas it lacks. */
   readonly reasons: readonly string[];
 }
@@ -21,22 +21,22 @@ export const withoutNode = (reading: StorageReading, name: string): StorageReadi
  * Finds the volumes that lack a replica while this node is absent. Never replicates from data that may be outdated.
  * Pure.
  */
-export function judgeAbsence(
+export function findReplicaShortages(
   reading: StorageReading,
-  wished: ReadonlyMap<string, WishedCopies>,
+  wished: ReadonlyMap<string, DesiredReplicas>,
   name: string,
-): readonly Shortage[] {
+): readonly ReplicaShortage[] {
   const lacking = [...Map.groupBy(reading.replicas, ({ resource }) => resource)].flatMap(([resource, replicas]) => {
     const copies = replicas.filter(({ isDiskless }) => !isDiskless);
     const others = copies.filter(({ node }) => node !== name);
     const current = others.filter(({ volumes }) => volumes.every(({ diskState }) => diskState === 'UpToDate'));
     const count = wished.get(resource)?.count ?? 0;
     if (others.length === copies.length || current.length >= count) return [];
-    const reasons = others.length >= count ? [] : reasonsNotToLose({ ...reading, replicas }, name);
+    const reasons = others.length >= count ? [] : nodeLostBlockers({ ...reading, replicas }, name);
     return [{ resource, replicas, reasons }];
   });
   const replicas = lacking.flatMap((one) => (one.reasons.length === 0 ? one.replicas : []));
-  const { orders, short } = planCopies(withoutNode({ ...reading, replicas }, name), wished);
+  const { orders, short } = planReplicas(withoutNode({ ...reading, replicas }, name), wished);
   return lacking.map(({ resource, reasons }) => ({
     resource,
     orders: orders.filter((one) => one.resource === resource),

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { isOutOfService } from '../../../cluster/index.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
-import type { MortalCommand } from '../../../test/fakes/mortal/mortal-rack.ts';
+import type { InMemoryCommand } from '../../../test/fakes/mortal/mortal-rack.ts';
 import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
 import { leaveCluster } from '../../node/remove/run-remove.ts';
 import { proposeOutOfService } from './propose-service.ts';
 
-const taint: MortalCommand = async (rack, entry, wish) =>
+const taint: InMemoryCommand = async (rack, entry, wish) =>
   runProposal(rack, await proposeOutOfService(rack, entry, wish));
 const commands = [
   ['tainted', taint],
@@ -36,7 +36,7 @@ it.each(commands)(
 );
 
 it.each(commands)('a worker without power control is not %s unless its name is typed', async (_what, command) => {
-  const unnamed: MortalCommand = (rack, entry, wish) =>
+  const unnamed: InMemoryCommand = (rack, entry, wish) =>
     command(rack, entry, { ...wish, approval: { ...wish.approval, confirm: [] } });
   expect(await (await withDeadWorker()).run(unnamed, 'node-1')).toBe('installer/not-approved');
 });

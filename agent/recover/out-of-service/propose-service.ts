@@ -1,19 +1,19 @@
 import { inSequence } from '../../../core/plan/in-sequence.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { checkVolumesAfterReboot } from '../../disruption/volumes/volumes-after-return.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
 import { findFence } from '../../node/remove-dead/fence.ts';
-import { proveSilent, stillSilentGate } from '../../node/remove-dead/prove-silent.ts';
-import { removeDeadSite } from '../../node/remove-dead/remove-dead-site.ts';
-import { putBackInService, rememberedBootOf, takeOutOfService, volumesLeave } from './take-out-of-service.ts';
+import { confirmUnreachable, stillUnreachableGate } from '../../node/remove-dead/prove-silent.ts';
+import { removeDeadDeps } from '../../node/remove-dead/remove-dead-site.ts';
+import { putBackInService, recordedBootId, takeOutOfService, waitForVolumesDetached } from './take-out-of-service.ts';
 
-interface Wish {
+interface ServicePolicy {
   readonly approval: Approval;
 }
 
@@ -21,21 +21,21 @@ interface Wish {
  * Proposes taking a dead machine out of service, so that its pods and volumes can move. Its Node is kept, and it may
  * return.
  */
-export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { approval }: Wish) {
+export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { approval }: ServicePolicy) {
   const { name } = entry;
   const { kube } = rack.cluster;
   const fence = await findFence(rack, entry);
   const planNow = (): Plan => {
-    const { silence, backup } = removeDeadSite(rack, entry, { isKubeThere: true });
+    const { silence, backup } = removeDeadDeps(rack, entry, { isKubeReachable: true });
     return inSequence([
-      proveSilent({ ...silence, name }),
+      confirmUnreachable({ ...silence, name }),
       ...(fence === undefined ? [] : [fence.step([])]),
-      backUpFirst({ ...backup, after: [] }),
+      backupStep({ ...backup, after: [] }),
       {
         ...takeOutOfService(name, kube, []),
-        gates: [stillSilentGate({ ...silence, name }), ...(fence === undefined ? [] : [fence.gate])],
+        gates: [stillUnreachableGate({ ...silence, name }), ...(fence === undefined ? [] : [fence.gate])],
       },
-      volumesLeave(name, kube, []),
+      waitForVolumesDetached(name, kube, []),
     ]);
   };
   const plan = planNow();
@@ -46,10 +46,10 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
     // write alongside the next user.
     ensureReady: async () => outcomeOf(await rack.execute(plan.slice(0, 1))),
     ask() {
-      if (fence !== undefined) return askApproval(view, [], approval);
+      if (fence !== undefined) return requestApproval(view, [], approval);
       const reason = `Cannot verify that ${name} is powered off: make sure of that yourself. If it is still running, it keeps writing to volumes that another machine will open.`;
       rack.options.emit({ type: 'plan.doubted', reason });
-      return askApproval(view, [name], approval, 'force-detaches pods and volumes from');
+      return requestApproval(view, [name], approval, 'force-detaches pods and volumes from');
     },
     assumed: 'flags',
     plan: planNow,
@@ -58,16 +58,16 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
 }
 
 /** Proposes returning an out-of-service machine to service after it has rebooted. */
-export async function proposeInService(rack: OpenRack, entry: MachineSpec, { approval }: Wish) {
+export async function proposeInService(rack: OpenRack, entry: MachineSpec, { approval }: ServicePolicy) {
   const { name } = entry;
-  const rememberedBoot = () => rememberedBootOf(rack.journal, name);
+  const rememberedBoot = () => recordedBootId(rack.journal, name);
   const { kube } = rack.cluster;
   const back = putBackInService(name, kube, { rememberedBoot });
-  const plan = [back, ...volumesAfterReturn(name, { ...rack.options.rackFile, kube }, [back.id])];
+  const plan = [back, ...checkVolumesAfterReboot(name, { ...rack.options.rackFile, kube }, [back.id])];
   const view = await viewOf(rack, entry, plan);
   return {
     view,
-    ask: () => askApproval(view, [], approval),
+    ask: () => requestApproval(view, [], approval),
     assumed: 'flags',
     plan: () => plan,
     done: `${name} is back in service`,

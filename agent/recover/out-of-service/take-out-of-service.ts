@@ -27,7 +27,7 @@ export const takeOutOfService = (name: string, kube: UseKube, after: readonly st
 });
 
 /** Step that waits until no volume is attached to the node, so that other nodes can attach them. */
-export const volumesLeave = (name: string, kube: UseKube, after: readonly string[]): Step => ({
+export const waitForVolumesDetached = (name: string, kube: UseKube, after: readonly string[]): Step => ({
   id: `volumes-leave/${name}`,
   title: `Wait for volumes to detach from ${name}`,
   machine: name,
@@ -40,7 +40,7 @@ export const volumesLeave = (name: string, kube: UseKube, after: readonly string
     }),
 });
 
-const neverOff = defineFault<{ name: string }>('agent/came-back-without-reboot', {
+const returnedWithoutReboot = defineFault<{ name: string }>('agent/came-back-without-reboot', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name }) =>
@@ -69,14 +69,14 @@ export const putBackInService = (
       const is = nodeReadiness(node);
       if (is.kind !== 'ready') return blocked(is.reason);
       const boot = bootIdOf(node);
-      if (boot !== undefined && boot === rememberedBoot()) throw neverOff({ name });
+      if (boot !== undefined && boot === rememberedBoot()) throw returnedWithoutReboot({ name });
       return todo('is back, but still out of service');
     }),
   apply: (_found, signal) => kube((client) => setOutOfService(client, name, false, signal)),
 });
 
 /** Returns the boot ID recorded when the machine was taken out of service. */
-export const rememberedBootOf = (
+export const recordedBootId = (
   journal: { readonly pastOf: (step: string) => { readonly memory?: Readonly<Record<string, string>> } },
   name: string,
 ): string | undefined => journal.pastOf(stepId(name)).memory?.['boot'];

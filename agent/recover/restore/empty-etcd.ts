@@ -4,12 +4,12 @@ import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/s
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
-import { emptyStepId } from '../../../rack/memory/etcd-restore.ts';
+import { wipeEtcdStepId } from '../../../rack/memory/etcd-restore.ts';
 
 /** `some`: has etcd data, of any cluster. `waits`: has none, and etcd is waiting to be bootstrapped or to join. */
 export type EtcdData = 'some' | 'none' | 'waits' | { readonly why: string };
 
-export interface EmptyEtcd {
+export interface WipeEtcdStepOptions {
   readonly entry: MachineSpec;
   readonly after: readonly string[];
   readonly gates: readonly Gate[];
@@ -23,10 +23,10 @@ export interface EmptyEtcd {
  * Step that wipes the old etcd data from a control plane. Once confirmed it is not rechecked in the same restore,
  * because any later data belongs to the new etcd.
  */
-export function emptyEtcd({ entry, after, gates, find, dataOf, wipe }: EmptyEtcd): Step {
+export function wipeEtcdStep({ entry, after, gates, find, dataOf, wipe }: WipeEtcdStepOptions): Step {
   const { name } = entry;
   return defineStep<TalosObservation>({
-    id: emptyStepId(name),
+    id: wipeEtcdStepId(name),
     title: `Wipe the old etcd data on ${name}`,
     machine: name,
     after,

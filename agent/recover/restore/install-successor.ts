@@ -9,18 +9,18 @@ import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { forgetInstall } from '../../node/add/forget-install.ts';
 import { joiningRack } from '../../node/add/joining-rack.ts';
-import { machinesOnly } from '../../node/add/machines-only.ts';
-import type { AddWish } from '../../node/add/run-node-add.ts';
-import { noteRemoved } from '../../node/remove-dead/note-removed.ts';
-import { proveSilent } from '../../node/remove-dead/prove-silent.ts';
-import { removeDeadSite } from '../../node/remove-dead/remove-dead-site.ts';
+import { withoutClusterConfirmation } from '../../node/add/machines-only.ts';
+import type { AddPolicy } from '../../node/add/run-node-add.ts';
+import { quarantineMachine } from '../../node/remove-dead/note-removed.ts';
+import { confirmUnreachable } from '../../node/remove-dead/prove-silent.ts';
+import { removeDeadDeps } from '../../node/remove-dead/remove-dead-site.ts';
 import { isOtherMachine } from '../../node/replace/judge-slot.ts';
 import { isRemoved, slotOf } from '../../node/replace/slot-of.ts';
 import { withPredecessorGates } from '../../node/returned/predecessor-gate.ts';
-import type { Lives } from './sort-by-life.ts';
-import { findSource } from './source/find-source.ts';
+import type { ControlPlaneStates } from './sort-by-life.ts';
+import { findRestoreSource } from './source/find-source.ts';
 
-export const nobodyLives = defineFault<undefined>('agent/no-control-plane-lives', {
+export const noControlPlaneReachable = defineFault<undefined>('agent/no-control-plane-lives', {
   kind: 'operator',
   exitCode: 3,
   title: () => 'No control plane is reachable to restore etcd on',
@@ -34,23 +34,23 @@ export const nobodyLives = defineFault<undefined>('agent/no-control-plane-lives'
  * Its etcd then waits for bootstrap. Nothing is discarded unless a verified backup exists. Faults:
  * `agent/no-control-plane-lives`, `agent/no-whole-backup`.
  */
-export async function installSuccessor(
+export async function installReplacement(
   rack: OpenRack,
-  { living, blank, dead }: Lives,
-  wish: AddWish,
+  { living, blank, dead }: ControlPlaneStates,
+  policy: AddPolicy,
 ): Promise<RunOutcome> {
   const { memory, options } = rack;
   const isOther = (one: MachineSpec) => isOtherMachine(slotOf(rack, one));
   const isDue = ({ name }: MachineSpec) => !memory.installOf(name).isConfirmed && !isRemoved(rack, name);
   const [entry] = [...living, ...blank, ...dead.filter(isDue), ...dead.filter(isOther)];
-  if (entry === undefined) throw nobodyLives(undefined);
+  if (entry === undefined) throw noControlPlaneReachable(undefined);
   const { name } = entry;
-  await findSource(rack, []);
+  await findRestoreSource(rack, []);
   if (memory.installOf(name).isConfirmed) {
-    const { silence, removed } = removeDeadSite(rack, entry, { isKubeThere: false });
-    const silent = proveSilent({ ...silence, name });
+    const { silence, removed } = removeDeadDeps(rack, entry, { isKubeReachable: false });
+    const silent = confirmUnreachable({ ...silence, name });
     const plan = isOther(entry)
-      ? [silent, noteRemoved(name, { ...removed, after: [silent.id] })]
+      ? [silent, quarantineMachine(name, { ...removed, after: [silent.id] })]
       : [forgetInstall(name, memory, [])];
     if (isOther(entry))
       options.emit({ type: 'plan.doubted', reason: `Continue only if the old ${name} is permanently powered off.` });
@@ -58,7 +58,7 @@ export async function installSuccessor(
     const outcome = await runProposal(
       rack,
       await proposeSteps(rack, plan, {
-        ...wish,
+        ...policy,
         machines: [entry],
         losing,
         done: `${name} is ready to be reinstalled`,
@@ -67,8 +67,8 @@ export async function installSuccessor(
     if (outcome.kind !== 'done') return outcome;
   }
   const proposal = await proposeInstall(joiningRack(rack), {
-    ...machinesOnly(wish, options.rackFile.spec.name),
-    overrides: parseOverrides({ overrides: wish.overrides, rackFile: options.rackFile }),
+    ...withoutClusterConfirmation(policy, options.rackFile.spec.name),
+    overrides: parseOverrides({ overrides: policy.overrides, rackFile: options.rackFile }),
     planOf: ({ machine }) => withPredecessorGates(rack, [{ ...installMachine(machine(name)), after: [] }]),
     concerns: (machine) => machine === name,
     done: `${name} is installed`,

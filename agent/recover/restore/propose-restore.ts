@@ -9,13 +9,13 @@ import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { findFence } from '../../node/remove-dead/fence.ts';
 import { isRemoved } from '../../node/replace/slot-of.ts';
 import { restorePlan } from './restore-plan.ts';
-import { leaderlessGate, type RestoreWish, restoreSite } from './restore-site.ts';
-import type { Lives } from './sort-by-life.ts';
-import { findSource } from './source/find-source.ts';
-import { whatIsLost } from './source/what-is-lost.ts';
-import { stayLeaderless } from './stay-leaderless.ts';
+import { leaderlessGate, type RestoreInputs, restoreDeps } from './restore-site.ts';
+import type { ControlPlaneStates } from './sort-by-life.ts';
+import { findRestoreSource } from './source/find-source.ts';
+import { describeDataLoss } from './source/what-is-lost.ts';
+import { confirmLeaderless } from './stay-leaderless.ts';
 
-type Survivors = Pick<RestoreWish, 'living'> & Pick<Lives, 'dead'>;
+type Survivors = Pick<RestoreInputs, 'living'> & Pick<ControlPlaneStates, 'dead'>;
 
 /**
  * Proposes restoring etcd on the surviving control planes, from the backup with the highest revision. Fault
@@ -28,10 +28,10 @@ export async function proposeRestore(
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const { memory, options, ports } = rack;
   const { rackFile, readOnly, emit } = options;
-  const { backup, identities } = await findSource(rack, living);
+  const { backup, identities } = await findRestoreSource(rack, living);
   const fenced = await fencesOf(rack, dead);
   const planNow = () =>
-    restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+    restorePlan(restoreDeps(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
   const plan = planNow();
   return {
     ...(await proposeSteps(rack, plan, {
@@ -41,11 +41,12 @@ export async function proposeRestore(
       done: `etcd was restored on ${living.map(({ name }) => name).join(', ')} to its state at ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
     })),
     async ensureReady() {
-      emit({ type: 'plan.doubted', reason: whatIsLost(backup, ports.clock.now().getTime()) });
-      if (dead.length > 0) emit({ type: 'plan.doubted', reason: firstBringBack(fenced) });
+      emit({ type: 'plan.doubted', reason: describeDataLoss(backup, ports.clock.now().getTime()) });
+      if (dead.length > 0) emit({ type: 'plan.doubted', reason: powerOnFirstWarning(fenced) });
       // A machine that an earlier run removed is checked for unreachability only once, by the plan itself.
       const isNew = ({ id, machine = '' }: Step) => id.startsWith('silent/') && !isRemoved(rack, machine);
-      const starting = living.length > dead.length ? [stayLeaderless(leaderlessGate(rack, living), ports.clock)] : [];
+      const starting =
+        living.length > dead.length ? [confirmLeaderless(leaderlessGate(rack, living), ports.clock)] : [];
       return outcomeOf(await rack.execute([...starting, ...plan.filter(isNew)]));
     },
     async plan(by) {
@@ -65,14 +66,16 @@ export async function proposeRestOfRestore(
   { living, dead }: Survivors,
   approval: Approval,
 ): Promise<Proposal<'flags' | 'prompt'>> {
-  const isTold = rack.memory.restore.stage() === 'told';
-  const { backup, identities } = isTold ? await findSource(rack, []) : { backup: undefined, identities: [] };
+  const isBootstrapRequested = rack.memory.restore.stage() === 'told';
+  const { backup, identities } = isBootstrapRequested
+    ? await findRestoreSource(rack, [])
+    : { backup: undefined, identities: [] };
   const fenced = await fencesOf(
     rack,
     dead.filter(({ name }) => isRemoved(rack, name)),
   );
-  const whole = restorePlan(restoreSite(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
-  const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isTold ? 0 : 1));
+  const whole = restorePlan(restoreDeps(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+  const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isBootstrapRequested ? 0 : 1));
   const plan = rest.map((step) => ({ ...step, after: step.after.filter((id) => rest.some((one) => one.id === id)) }));
   const done = 'etcd is restored, and the controllers are running again';
   return { ...(await proposeSteps(rack, plan, { machines: living, approval, done })), next: 'rackwright recover' };
@@ -85,13 +88,13 @@ const fencesOf = (rack: OpenRack, dead: readonly MachineSpec[]) =>
 export function restoreSteps(rack: OpenRack): Plan {
   const [first, ...others] = rack.options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
   if (first === undefined) return [];
-  return restorePlan(restoreSite(rack, { living: [first, ...others], dead: [], backup: '', identities: [] }));
+  return restorePlan(restoreDeps(rack, { living: [first, ...others], dead: [], backup: '', identities: [] }));
 }
 
-function firstBringBack(dead: RestoreWish['dead']): string {
+function powerOnFirstWarning(dead: RestoreInputs['dead']): string {
   const names = dead.map(({ entry }) => entry.name).join(' or ');
-  const loose = dead.flatMap(({ entry, fence }) => (fence === undefined ? [entry.name] : []));
+  const unfenced = dead.flatMap(({ entry, fence }) => (fence === undefined ? [entry.name] : []));
   const first = `If at all possible, power on ${names} first: bringing a member back loses no data.`;
-  if (loose.length === 0) return `${first} This plan fences (powers off) the unreachable control planes.`;
-  return `${first} Continue only if ${loose.join(' and ')} will stay powered off: if the old members came back together, there would be two clusters.`;
+  if (unfenced.length === 0) return `${first} This plan fences (powers off) the unreachable control planes.`;
+  return `${first} Continue only if ${unfenced.join(' and ')} will stay powered off: if the old members came back together, there would be two clusters.`;
 }

@@ -5,7 +5,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import type { EtcdView } from '../../../rack/access/ask-etcd.ts';
 import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
 
-const otherTold = defineFault<{ told: string; name: string }>('agent/restore-begun-elsewhere', {
+const restoreStartedElsewhere = defineFault<{ told: string; name: string }>('agent/restore-begun-elsewhere', {
   kind: 'operator',
   exitCode: 3,
   title: ({ told }) => `The etcd restore was started on ${told}, which is now unreachable`,
@@ -38,7 +38,7 @@ export function restoreEtcd({ entry, after, askEtcd, begin }: RestoreEtcd): Step
     once: true,
     async check(past, signal) {
       const told = past.memory?.['machine'];
-      if (past.uncertain && told !== undefined && told !== name) throw otherTold({ told, name });
+      if (past.uncertain && told !== undefined && told !== name) throw restoreStartedElsewhere({ told, name });
       const view = await askEtcd(entry, signal);
       if (view.kind === 'member') return done;
       if (view.kind === 'unclear') return blocked(view.reason);

@@ -4,11 +4,11 @@ import { minutes } from '../../../core/values/millis.ts';
 import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { type EtcdData, emptyEtcd } from './empty-etcd.ts';
+import { type EtcdData, wipeEtcdStep } from './empty-etcd.ts';
 import { restoreEtcd } from './restore-etcd.ts';
 import { restorePlan } from './restore-plan.ts';
 import { leaderlessGate } from './restore-site.ts';
-import { stayLeaderless } from './stay-leaderless.ts';
+import { confirmLeaderless } from './stay-leaderless.ts';
 
 const [cp1, cp2, cp3] = healthySpec.machines as readonly [never, never, never];
 const { signal } = new AbortController();
@@ -49,9 +49,9 @@ describe('restorePlan', () => {
   });
 });
 
-describe('emptyEtcd', () => {
+describe('wipeEtcdStep', () => {
   const stepWith = (data: EtcdData) =>
-    emptyEtcd({
+    wipeEtcdStep({
       ...{ entry: cp2, after: [], gates: [], wipe: fail },
       find: async () => ({ stage: 'running' }) as TalosObservation,
       dataOf: async () => data,
@@ -80,12 +80,12 @@ describe('restoreEtcd', () => {
   });
 });
 
-describe('stayLeaderless', () => {
+describe('confirmLeaderless', () => {
   it('waits three minutes, and aborts the restore if a member has a leader', async () => {
     const clock = new VirtualClock();
     const status: { leader?: bigint } = {};
     const rack = { cluster: { talos: async () => status } } as unknown as OpenRack;
-    const step = stayLeaderless(leaderlessGate(rack, [cp1]), clock);
+    const step = confirmLeaderless(leaderlessGate(rack, [cp1]), clock);
     expect(await step.check(never, signal)).toMatchObject({ kind: 'blocked' });
     await clock.sleep(minutes(3));
     expect(await step.check(never, signal)).toEqual({ kind: 'done' });

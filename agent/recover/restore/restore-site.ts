@@ -2,20 +2,20 @@ import { defineFault, Fault } from '../../../core/fault.ts';
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { askEtcd, findEtcdData } from '../../../rack/access/ask-etcd.ts';
+import { findEtcdData, readEtcdState } from '../../../rack/access/ask-etcd.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { openBackup } from '../../etcd/backup/open-backup.ts';
-import { readBackup } from '../../etcd/backup/read-backup.ts';
+import { verifyBackup } from '../../etcd/backup/read-backup.ts';
 import { wipeEtcd } from '../../etcd/member/wipe-etcd.ts';
 import type { Fence } from '../../node/remove-dead/fence.ts';
-import { removeDeadSite } from '../../node/remove-dead/remove-dead-site.ts';
+import { removeDeadDeps } from '../../node/remove-dead/remove-dead-site.ts';
 import { fluxGate } from './controllers/flux-gate.ts';
 import { volumesGate } from './controllers/volumes-gate.ts';
 import type { EtcdData } from './empty-etcd.ts';
-import type { RestoreSite } from './restore-plan.ts';
+import type { RestoreDeps } from './restore-plan.ts';
 
-const majorityBack = defineFault<{ name: string }>('agent/etcd-majority-back', {
+const quorumRegained = defineFault<{ name: string }>('agent/etcd-majority-back', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name }) => `${name} reports that etcd has a leader again: no restore is needed`,
@@ -23,7 +23,7 @@ const majorityBack = defineFault<{ name: string }>('agent/etcd-majority-back', {
   remedy: () => 'Run rackwright recover again to see what is left to do.',
 });
 
-export interface RestoreWish {
+export interface RestoreInputs {
   readonly living: readonly [MachineSpec, ...MachineSpec[]];
   readonly dead: readonly { readonly entry: MachineSpec; readonly fence: Fence | undefined }[];
   readonly backup: string;
@@ -31,13 +31,13 @@ export interface RestoreWish {
 }
 
 /** Builds the dependencies of a restore on the surviving control planes. */
-export function restoreSite(rack: OpenRack, { living, dead, backup, identities }: RestoreWish): RestoreSite {
+export function restoreDeps(rack: OpenRack, { living, dead, backup, identities }: RestoreInputs): RestoreDeps {
   const { watch, cluster, options, ports } = rack;
   const { talos, etcdCluster, kube } = cluster;
   return {
     ...{ living, etcdCluster, kube },
     dead: dead.map(({ entry, fence }) => {
-      const { silence, removed } = removeDeadSite(rack, entry, { isKubeThere: false });
+      const { silence, removed } = removeDeadDeps(rack, entry, { isKubeReachable: false });
       return { silence: { ...silence, name: entry.name }, fence, removed };
     }),
     gates: [backupGate(rack, backup, identities), leaderlessGate(rack, [...living, ...dead.map(({ entry }) => entry)])],
@@ -53,12 +53,12 @@ export function restoreSite(rack: OpenRack, { living, dead, backup, identities }
         talos(entry, async (client): Promise<EtcdData> => {
           const data = await findEtcdData(client, signal);
           if (data !== 'none') return data;
-          return (await askEtcd(client, signal)).kind === 'waiting' ? 'waits' : 'none';
+          return (await readEtcdState(client, signal)).kind === 'waiting' ? 'waits' : 'none';
         }),
       wipe: (entry, seen, signal) => talos(entry, (client) => wipeEtcd(client, seen, signal)),
     },
     restore: {
-      askEtcd: (entry, signal) => talos(entry, (client) => askEtcd(client, signal)),
+      askEtcd: (entry, signal) => talos(entry, (client) => readEtcdState(client, signal)),
       begin: (entry, signal) =>
         talos(entry, async (client) => {
           const snapshot = openBackup(backup, identities, ports.files);
@@ -87,7 +87,7 @@ export const leaderlessGate = ({ cluster }: OpenRack, members: readonly MachineS
       ),
     );
     const name = members[leads.indexOf(true)]?.name;
-    return name === undefined ? pass : stop(majorityBack({ name }));
+    return name === undefined ? pass : stop(quorumRegained({ name }));
   },
 });
 
@@ -98,7 +98,7 @@ const backupGate = ({ ports, options }: OpenRack, path: string, identities: read
   isFinal: true,
   async check() {
     if (path === '' && options.readOnly) return wait('a dry run takes no snapshot');
-    await readBackup(path, identities, ports);
+    await verifyBackup(path, identities, ports);
     return pass;
   },
 });

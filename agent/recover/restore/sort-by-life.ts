@@ -1,13 +1,13 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
-import { emptyStepId } from '../../../rack/memory/etcd-restore.ts';
+import { wipeEtcdStepId } from '../../../rack/memory/etcd-restore.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { isOtherMachine } from '../../node/replace/judge-slot.ts';
 import { slotOf } from '../../node/replace/slot-of.ts';
 
 /** A rack's control planes, grouped by state. */
-export interface Lives {
+export interface ControlPlaneStates {
   /** Running from their disks. A machine that was already asked to bootstrap comes first. */
   readonly living: readonly MachineSpec[];
   /** In maintenance mode: they have no old etcd data, but cannot be bootstrapped either. */
@@ -20,9 +20,9 @@ export interface Lives {
 
 /**
  * Groups the control planes by state. One that an earlier run asked to wipe its data may be rebooting, and counts as
- * dead only after `patience`.
+ * dead only after `rebootTimeout`.
  */
-export async function sortByLife(rack: OpenRack, patience: Millis): Promise<Lives> {
+export async function classifyControlPlanes(rack: OpenRack, rebootTimeout: Millis): Promise<ControlPlaneStates> {
   const { options, watch, memory, journal } = rack;
   const { clock } = rack.ports;
   const { rackFile, stop, pause, emit } = options;
@@ -32,10 +32,10 @@ export async function sortByLife(rack: OpenRack, patience: Millis): Promise<Live
       ({ mode, stage }) => (stage === 'resetting' || stage === 'rebooting' ? 'silent' : mode),
       () => 'silent' as const,
     );
-  const until = clock.monotonic() + patience;
+  const until = clock.monotonic() + rebootTimeout;
   const modeOf = async (entry: MachineSpec) => {
     let mode = await look(entry);
-    if (mode !== 'silent' || !journal.pastOf(emptyStepId(entry.name)).uncertain) return mode;
+    if (mode !== 'silent' || !journal.pastOf(wipeEtcdStepId(entry.name)).uncertain) return mode;
     emit({ type: 'plan.doubted', reason: `Waiting for ${entry.name}, which was asked to reboot (--wait).` });
     while (mode === 'silent' && clock.monotonic() < until && !pause.aborted) {
       await clock.sleep(seconds(2), pause);
@@ -49,6 +49,6 @@ export async function sortByLife(rack: OpenRack, patience: Millis): Promise<Live
   const isBegun = ({ name }: MachineSpec) => name === memory.restore.begunOn();
   const living = those('configured').toSorted((one, other) => Number(isBegun(other)) - Number(isBegun(one)));
   const blank = those('maintenance');
-  const succeeded = blank.filter((one) => memory.installOf(one.name).isConfirmed && isOtherMachine(slotOf(rack, one)));
-  return { living, blank, dead: [...those('silent'), ...succeeded] };
+  const replaced = blank.filter((one) => memory.installOf(one.name).isConfirmed && isOtherMachine(slotOf(rack, one)));
+  return { living, blank, dead: [...those('silent'), ...replaced] };
 }

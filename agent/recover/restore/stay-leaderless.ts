@@ -6,13 +6,13 @@ import type { Clock } from '../../../core/ports.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { minutes } from '../../../core/values/millis.ts';
 
-const patience: Millis = minutes(3);
+const electionGracePeriod: Millis = minutes(3);
 
 /**
  * Step that gives booting control planes time to find each other, as after a power cut. Fails with the gate's fault if
  * they elect a leader.
  */
-export function stayLeaderless(leaderless: Gate, clock: Pick<Clock, 'monotonic'>): Step {
+export function confirmLeaderless(leaderless: Gate, clock: Pick<Clock, 'monotonic'>): Step {
   const step = awaitGate(leaderless, {
     id: 'etcd-stays-down',
     title: 'Confirm that etcd does not recover by itself',
@@ -25,7 +25,7 @@ export function stayLeaderless(leaderless: Gate, clock: Pick<Clock, 'monotonic'>
     async check(past, signal) {
       const verdict = await step.check(past, signal);
       since ??= clock.monotonic();
-      return clock.monotonic() - since < patience
+      return clock.monotonic() - since < electionGracePeriod
         ? blocked('most control planes are running; waiting 3 minutes for quorum')
         : verdict;
     },

@@ -5,7 +5,7 @@ import type { Clock, Files, Random } from '../../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { type FindMachine, machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
-import { inventoryIn } from '../../../rack/machines/observing/inventory-path.ts';
+import { inventoryPath } from '../../../rack/machines/observing/inventory-path.ts';
 import { openInventory } from '../../../rack/machines/observing/open-inventory.ts';
 import { readTalos } from '../../../rack/machines/observing/read-talos.ts';
 import { type RackMemory, rackMemory } from '../../../rack/memory/rack-memory.ts';
@@ -13,11 +13,11 @@ import type { ClusterSecrets } from '../../../rack/memory/sealed/cluster-secrets
 import { noSecrets } from '../../../rack/memory/sealed/secrets-faults.ts';
 import { connectTalos, type TalosClient, type TalosKeys, type TalosSecrets } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
-import { closingOf, type MachineDifferences } from './difference.ts';
-import { askTalos, readConfig } from './read-running.ts';
+import { type MachineDifferences, requiredAction } from './difference.ts';
+import { dryRunConfig, readConfig } from './read-running.ts';
 
 /** Timeout for reading one machine's state. */
-const patience: Millis = seconds(10);
+const readTimeout: Millis = seconds(10);
 
 interface Ports {
   readonly files: Files;
@@ -29,14 +29,14 @@ interface Ports {
  * Reports each machine's drift from the rack file and the action that resolves it. Takes no lock and writes nothing, so
  * it can run alongside an operation. Faults: `installer/no-secrets`, and those of opening the secrets and the journal.
  */
-export async function checkDifferences(
+export async function checkDrift(
   { spec, secrets, stateDirectory }: { spec: RackSpec; secrets: ClusterSecrets; stateDirectory: string },
   ports: Ports,
 ): Promise<readonly MachineDifferences[]> {
   const [bundle, keys] = [await secrets.read(), await secrets.keys()];
   if (bundle === undefined || keys === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
-  const { facts } = await openInventory(inventoryIn(stateDirectory), ports.files);
+  const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
   const look = readTalos(secrets);
   const find = machineFinder({ spec, rack: () => rack, look });
@@ -63,7 +63,7 @@ async function readOne(
   clock: Pick<Clock, 'sleep'>,
 ): Promise<Answer> {
   if (memory.hasCluster() && !memory.installOf(entry.name).isBegun) return 'not installed';
-  return within(patience, clock, async (signal) => {
+  return withTimeout(readTimeout, clock, async (signal) => {
     const observation = await find(entry, signal);
     if (observation.mode === 'maintenance') return 'not installed';
     const config = await withClient(observation.address, keys, (client) => readConfig(client, { signal }));
@@ -89,14 +89,14 @@ async function compareOne(
   }
   if (answer === undefined) return unknown('its machine config is not available yet');
   if ('code' in answer) return unknown(answer.message);
-  const asked = await within(patience, clock, async (signal) => {
+  const asked = await withTimeout(readTimeout, clock, async (signal) => {
     const { differences, config } = compareMachine(entry, answer, {
       ...{ spec, random, secrets: bundle, sent: memory.sentConfig(name) },
     });
-    const ask = (client: TalosClient) => askTalos(config, differences, client, { signal });
+    const ask = (client: TalosClient) => dryRunConfig(config, differences, client, { signal });
     return withClient(answer.observation.address, keys, ask);
   });
-  return 'code' in asked ? unknown(asked.message) : { name, takes: closingOf(asked), differences: asked };
+  return 'code' in asked ? unknown(asked.message) : { name, takes: requiredAction(asked), differences: asked };
 }
 
 async function withClient<T>(address: string, keys: TalosKeys, use: (client: TalosClient) => Promise<T>): Promise<T> {
@@ -105,7 +105,7 @@ async function withClient<T>(address: string, keys: TalosKeys, use: (client: Tal
 }
 
 /** Runs `work` with a timeout, and returns its result or its fault. */
-async function within<T>(
+async function withTimeout<T>(
   span: Millis,
   clock: Pick<Clock, 'sleep'>,
   work: (signal: AbortSignal) => Promise<T>,

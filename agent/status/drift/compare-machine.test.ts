@@ -4,7 +4,7 @@ import { contractOf, digestConfig, renderMachineConfig } from '../../../talos/in
 import { fakeSecrets as secrets } from '../../../talos/testing/fake-secrets.ts';
 import { trueRandom as random } from '../../../talos/testing/true-random.ts';
 import { compareMachine } from './compare-machine.ts';
-import { closingOf } from './difference.ts';
+import { requiredAction } from './difference.ts';
 
 const [entry] = healthySpec.machines;
 const observation = observationOf(1, {
@@ -27,7 +27,7 @@ const compare = (more: { spec?: object; entry?: object; observation?: object; co
 describe('compareMachine', () => {
   it('finds no drift on a machine that matches the rack file', () => {
     expect(compare({})).toEqual([]);
-    expect(closingOf([])).toBe('nothing');
+    expect(requiredAction([])).toBe('nothing');
   });
 
   it.each([
@@ -49,7 +49,7 @@ describe('compareMachine', () => {
       takes: 'apply',
     },
   ])('reports the action that a changed $name needs', ({ more, takes }) => {
-    expect(closingOf(compare(more))).toBe(takes);
+    expect(requiredAction(compare(more))).toBe(takes);
   });
 
   it('distinguishes a rack file change from a change made on the machine', () => {

@@ -1,11 +1,17 @@
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { chooseLinks } from '../../../rack/machines/choosing/choose-link.ts';
+import { resolveLinks } from '../../../rack/machines/choosing/choose-link.ts';
 import { renderDisk, resolveDisk } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
 import { isChangedElsewhere, type SentConfig } from '../../../rack/memory/sent-config.ts';
-import { contractOf, digestConfig, effectOf, type TalosSecrets, wantConfig } from '../../../talos/index.ts';
+import {
+  changeEffectOf,
+  contractOf,
+  digestConfig,
+  renderDesiredConfig,
+  type TalosSecrets,
+} from '../../../talos/index.ts';
 import type { Difference } from './difference.ts';
 
 /** A machine's live state. */
@@ -21,7 +27,7 @@ export interface Comparison {
   readonly config: string;
 }
 
-export interface Comparing {
+export interface CompareOptions {
   readonly spec: RackSpec;
   readonly secrets: TalosSecrets;
   /** The last-applied config. If it was not recorded, the origin of a change cannot be determined. */
@@ -30,16 +36,16 @@ export interface Comparing {
 }
 
 /**
- * Three-way comparison of the last-applied config, the live state and the rack file. Faults: those of `chooseLinks` and
- * `wantConfig`.
+ * Three-way comparison of the last-applied config, the live state and the rack file. Faults: those of `resolveLinks` and
+ * `renderDesiredConfig`.
  */
 export function compareMachine(
   entry: MachineSpec,
   { observation, config: running }: RunningMachine,
-  { spec, secrets, sent, random }: Comparing,
+  { spec, secrets, sent, random }: CompareOptions,
 ): Comparison {
-  const request = { spec, machine: entry, secrets, ...chooseLinks(entry, observation) };
-  const { config, changes, kubernetes } = wantConfig(running, request, random);
+  const request = { spec, machine: entry, secrets, ...resolveLinks(entry, observation) };
+  const { config, changes, kubernetes } = renderDesiredConfig(running, request, random);
   const now = digestConfig(running, { minor: contractOf(spec.talos.version), key: secrets.clusterSecret });
   return {
     config,
@@ -61,7 +67,7 @@ export function compareMachine(
           what: document === 'main' ? path : `${document} ${path}`,
           ...(before === undefined ? {} : { runs: before }),
           ...(after === undefined ? {} : { wanted: after }),
-          ...effectOf(change),
+          ...changeEffectOf(change),
           changedBy: sent === undefined ? 'unknown' : isChangedElsewhere(change, now, sent) ? 'somebody' : 'rack-file',
         };
       }),

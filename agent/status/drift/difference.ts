@@ -1,8 +1,8 @@
 import type { ChangeEffect } from '../../../talos/index.ts';
 
 /** The actions that resolve drift, least disruptive first. `unknown` means that the machine could not be queried. */
-const closings = ['nothing', 'apply', 'reboot', 'upgrade', 'install', 'unknown'] as const;
-export type Closing = (typeof closings)[number];
+const driftActions = ['nothing', 'apply', 'reboot', 'upgrade', 'install', 'unknown'] as const;
+export type DriftAction = (typeof driftActions)[number];
 
 /** One difference between a machine and the rack file. Contains no secrets. */
 export interface Difference {
@@ -31,12 +31,12 @@ export interface Difference {
 export interface MachineDifferences {
   readonly name: string;
   /** The action that resolves all differences. */
-  readonly takes: Closing;
+  readonly takes: DriftAction;
   readonly differences: readonly Difference[];
   /** Why the machine could not be queried. */
   readonly problem?: string;
 }
 
 /** Returns the most disruptive action needed, which also resolves the other differences. */
-export const closingOf = (differences: readonly Difference[]): Closing =>
-  closings.findLast((closing) => differences.some(({ takes }) => takes === closing)) ?? 'nothing';
+export const requiredAction = (differences: readonly Difference[]): DriftAction =>
+  driftActions.findLast((closing) => differences.some(({ takes }) => takes === closing)) ?? 'nothing';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { talosRefused } from '../../../talos/wire/talos-faults.ts';
 import type { Difference } from './difference.ts';
-import { askTalos } from './read-running.ts';
+import { dryRunConfig } from './read-running.ts';
 
 const { signal } = new AbortController();
 const apply: Difference = { part: 'config', what: 'machine.files', takes: 'apply' };
@@ -15,18 +15,18 @@ const talos = (says?: string, asked: unknown[] = []) => ({
 
 it('dry-runs in try mode, the only mode that leaves a pending try-mode config alone', async () => {
   const asked: unknown[] = [];
-  expect(await askTalos('', [apply], talos(undefined, asked), { signal })).toEqual([apply]);
+  expect(await dryRunConfig('', [apply], talos(undefined, asked), { signal })).toEqual([apply]);
   expect(asked).toEqual([{ mode: 'TRY', dryRun: true }]);
 });
 
 it('trusts Talos when it reports that a change needs a reboot', async () => {
   const late = talos("this config change can't be applied in immediate mode");
-  expect(await askTalos('', [apply], late, { signal })).toMatchObject([{ takes: 'reboot' }]);
+  expect(await dryRunConfig('', [apply], late, { signal })).toMatchObject([{ takes: 'reboot' }]);
 });
 
 it('fails if Talos would reject the config, unless an upgrade comes first', async () => {
   const stranger = talos('not registered');
-  await expect(askTalos('', [apply], stranger, { signal })).rejects.toThrow('not registered');
+  await expect(dryRunConfig('', [apply], stranger, { signal })).rejects.toThrow('not registered');
   const upgrade: Difference = { part: 'talos', what: 'Talos', takes: 'upgrade' };
-  expect(await askTalos('', [upgrade, apply], stranger, { signal })).toMatchObject([upgrade, { takes: 'upgrade' }]);
+  expect(await dryRunConfig('', [upgrade, apply], stranger, { signal })).toMatchObject([upgrade, { takes: 'upgrade' }]);
 });

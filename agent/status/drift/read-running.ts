@@ -1,6 +1,6 @@
 import { Fault } from '../../../core/fault.ts';
 import { resourceKinds, type TalosClient } from '../../../talos/index.ts';
-import type { Closing, Difference } from './difference.ts';
+import type { Difference, DriftAction } from './difference.ts';
 
 /**
  * Reads the active machine config (`undefined` while it is unavailable). With `id: 'persistent'`, reads the config for
@@ -20,22 +20,22 @@ export async function readConfig(
  * TRY mode has no side effect. Any other mode, even as a dry run, cancels the rollback of a pending try-mode config, so
  * a config that locks the machine out would stay. Fault `talos/refused` if Talos rejects the config.
  */
-export async function askTalos(
+export async function dryRunConfig(
   config: string,
   differences: readonly Difference[],
   client: Pick<TalosClient, 'applyConfiguration'>,
   options: { readonly signal: AbortSignal },
 ): Promise<readonly Difference[]> {
-  const has = (closing: Closing) => differences.some(({ takes }) => takes === closing);
+  const has = (closing: DriftAction) => differences.some(({ takes }) => takes === closing);
   if (!has('apply') || has('install')) return differences;
   try {
     await client.applyConfiguration({ config, mode: 'TRY', dryRun: true }, options);
     return differences;
   } catch (thrown) {
     if (!(thrown instanceof Fault) || thrown.code !== 'talos/refused') throw thrown;
-    const isLate = thrown.message.includes("can't be applied in immediate mode");
-    if (!isLate && !has('upgrade')) throw thrown;
-    const [takes, because] = isLate
+    const needsReboot = thrown.message.includes("can't be applied in immediate mode");
+    if (!needsReboot && !has('upgrade')) throw thrown;
+    const [takes, because] = needsReboot
       ? (['reboot', 'this Talos version needs a reboot to apply some of the changes'] as const)
       : (['upgrade', 'the running Talos version does not support all of the changes'] as const);
     return differences.map((one) => (one.takes === 'apply' ? { ...one, takes, because } : one));

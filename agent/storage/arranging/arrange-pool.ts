@@ -2,13 +2,13 @@ import { defineFault } from '../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { DiskLook } from '../disks/data-disks.ts';
+import type { DiskObservation } from '../disks/data-disks.ts';
 import { diskNameOf } from '../disks/read-held-disks.ts';
-import type { NodeAgent } from '../node-agent/node-agent.ts';
-import { type MachinePool, nodePoolOf, stepIdOf } from '../pools/machine-pool.ts';
-import { isSettled, type KnownChange, readPoolChange, renderChange } from './read-pool-change.ts';
+import type { NodeAgentClient } from '../node-agent/node-agent.ts';
+import { type MachinePool, nodePoolOf, poolStepId } from '../pools/machine-pool.ts';
+import { describePoolChange, isPoolUpToDate, type KnownPoolChange, readPoolChange } from './read-pool-change.ts';
 
-const notArranged = defineFault<{ name: string; reasons: readonly string[] }>('agent/pool-not-arranged', {
+const poolNotUpdated = defineFault<{ name: string; reasons: readonly string[] }>('agent/pool-not-arranged', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) => `The storage pool on ${name} does not match the rack file: ${reasons.join('; ')}`,
@@ -16,19 +16,19 @@ const notArranged = defineFault<{ name: string; reasons: readonly string[] }>('a
   remedy: () => 'Fix the problems above and run the same command again; it resumes where it stopped.',
 });
 
-export interface ArrangePool {
+export interface UpdatePoolOptions {
   readonly of: MachinePool;
   /** The change that the operator approved. */
-  readonly approved: KnownChange;
-  readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<DiskLook>;
-  readonly agent: Pick<NodeAgent, 'compare' | 'arrange'>;
+  readonly approved: KnownPoolChange;
+  readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<DiskObservation>;
+  readonly agent: Pick<NodeAgentClient, 'compare' | 'arrange'>;
 }
 
 /** Changes a pool to use exactly the disks that `storage` selects. Its volumes stay online. */
-export const arrangePool = ({ of, of: { entry, pool }, approved, look, agent }: ArrangePool): Step =>
-  defineStep<KnownChange>({
-    id: stepIdOf('arrange-pool', of),
-    title: `Update pool ${pool.name} on ${entry.name}: ${renderChange(approved) || 'match the rack file'}`,
+export const updatePoolStep = ({ of, of: { entry, pool }, approved, look, agent }: UpdatePoolOptions): Step =>
+  defineStep<KnownPoolChange>({
+    id: poolStepId('arrange-pool', of),
+    title: `Update pool ${pool.name} on ${entry.name}: ${describePoolChange(approved) || 'match the rack file'}`,
     machine: entry.name,
     after: [],
     // Moving the data of a large disk competes with workload I/O and can take days.
@@ -38,22 +38,22 @@ export const arrangePool = ({ of, of: { entry, pool }, approved, look, agent }: 
       const { name } = entry;
       const now = await readPoolChange(of, await look(entry, signal), agent, signal);
       if (now.kind === 'unclear') return blocked(now.reason);
-      if (now.kind === 'refused') throw notArranged({ name, reasons: now.reasons });
-      if (isSettled(now)) return done;
+      if (now.kind === 'refused') throw poolNotUpdated({ name, reasons: now.reasons });
+      if (isPoolUpToDate(now)) return done;
       // An interrupted run may have applied part of the change, so a subset of what was approved is accepted.
-      const isShown =
+      const isApproved =
         now.taken.every(({ id }) => approved.taken.some((one) => one.id === id)) &&
         now.given.every(({ serial, wwid }) => approved.given.some((one) => one.serial === serial && one.wwid === wwid));
-      if (!isShown)
-        throw notArranged({
+      if (!isApproved)
+        throw poolNotUpdated({
           name,
-          reasons: [`the required change (${renderChange(now)}) was not in the approved plan`],
+          reasons: [`the required change (${describePoolChange(now)}) was not in the approved plan`],
         });
-      return todo(renderChange(now), { found: now, memory: { change: renderChange(now) } });
+      return todo(describePoolChange(now), { found: now, memory: { change: describePoolChange(now) } });
     },
     async apply({ wanted }, signal) {
       const names = wanted.map(({ id }) => diskNameOf(id));
       const { obstacles } = await agent.arrange(entry.name, nodePoolOf(of), names, signal);
-      if (obstacles.length > 0) throw notArranged({ name: entry.name, reasons: obstacles });
+      if (obstacles.length > 0) throw poolNotUpdated({ name: entry.name, reasons: obstacles });
     },
   });

@@ -2,14 +2,14 @@ import { blocked, done, type Plan, type Step } from '../../../core/plan/step.ts'
 import type { Millis } from '../../../core/values/millis.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { diskLook } from '../disks/look-at-disks.ts';
+import { diskInspector } from '../disks/look-at-disks.ts';
 import type { PlannedDisks } from '../disks/view-data-disks.ts';
-import type { NodeAgent } from '../node-agent/node-agent.ts';
-import { type MachinePool, stepIdOf } from '../pools/machine-pool.ts';
-import { arrangePool } from './arrange-pool.ts';
-import { isSettled, type KnownChange, type PoolChange, readPoolChange } from './read-pool-change.ts';
+import type { NodeAgentClient } from '../node-agent/node-agent.ts';
+import { type MachinePool, poolStepId } from '../pools/machine-pool.ts';
+import { updatePoolStep } from './arrange-pool.ts';
+import { isPoolUpToDate, type KnownPoolChange, type PoolChange, readPoolChange } from './read-pool-change.ts';
 
-interface Changes {
+interface PoolUpdates {
   /** The disks that are added to pools. */
   readonly planned: readonly PlannedDisks[];
   readonly steps: Plan;
@@ -20,19 +20,19 @@ interface Changes {
  * cannot be inspected and are left unchanged. A pool that cannot be changed gets a failing step, so that it is not
  * reported as done.
  */
-export async function proposeChanges(
+export async function proposePoolUpdates(
   rack: OpenRack,
-  agent: NodeAgent,
+  agent: NodeAgentClient,
   pools: readonly MachinePool[],
   timeout: Millis,
-): Promise<Changes | { readonly early: RunOutcome }> {
+): Promise<PoolUpdates | { readonly early: RunOutcome }> {
   const { spec } = rack.options.rackFile;
   if (spec.nodeAgent === undefined) return { planned: [], steps: [] };
-  const deps = { look: diskLook(rack), agent };
+  const deps = { look: diskInspector(rack), agent };
   const found = new Map<MachinePool, PoolChange>();
-  const looks = pools.map(
+  const inspections = pools.map(
     (of): Step => ({
-      id: stepIdOf('pool-disks', of),
+      id: poolStepId('pool-disks', of),
       title: `Read the disks of pool ${of.pool.name} on ${of.entry.name}`,
       machine: of.entry.name,
       ...{ after: [], timeout, turn: { of: 'pool-disks', limit: 10 } },
@@ -44,25 +44,25 @@ export async function proposeChanges(
       },
     }),
   );
-  const early = outcomeOf(await rack.execute(looks));
+  const early = outcomeOf(await rack.execute(inspections));
   if (early !== undefined) return { early };
 
   const changes = pools.flatMap((of) => {
     const change = found.get(of);
-    if (change?.kind === 'refused') return [{ of, approved: nothing, reasons: change.reasons }];
-    return change?.kind === 'known' && !isSettled(change) ? [{ of, approved: change, reasons: [] }] : [];
+    if (change?.kind === 'refused') return [{ of, approved: noChange, reasons: change.reasons }];
+    return change?.kind === 'known' && !isPoolUpToDate(change) ? [{ of, approved: change, reasons: [] }] : [];
   });
   return {
     planned: changes.map(({ of, approved, reasons }) => ({ entry: of.entry, disks: approved.taken, reasons })),
-    steps: changes.map(({ of, approved }) => arrangePool({ ...deps, of, approved })),
+    steps: changes.map(({ of, approved }) => updatePoolStep({ ...deps, of, approved })),
   };
 }
 
-const nothing: KnownChange = {
+const noChange: KnownPoolChange = {
   kind: 'known',
   wanted: [],
   taken: [],
   given: [],
-  mendsMirror: false,
+  repairsMirror: false,
   hasIdleDisk: false,
 };

@@ -1,9 +1,9 @@
 import type { Disk, TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type DiskId, idOf, storageDisks } from '../../../rack/machines/choosing/resolve-disk.ts';
-import { renderWish } from '../../../rack/machines/explain-misfit.ts';
+import { renderDiskSelector } from '../../../rack/machines/explain-misfit.ts';
 
-export interface DiskLook {
+export interface DiskObservation {
   readonly talos: TalosObservation;
   /**
    * Addresses of the Kubernetes Node with this machine's name. They confirm its identity, because other components know
@@ -26,8 +26,8 @@ export type DataDisks =
   | { readonly kind: 'known'; readonly disks: readonly DataDisk[]; readonly reasons: readonly string[] };
 
 /** Resolves the `storage` selectors of a machine to uniquely identified disks. */
-export function dataDisks({ name, storage = [] }: MachineSpec, look: DiskLook): DataDisks {
-  const { talos, nodeAddresses } = look;
+export function resolveDataDisks({ name, storage = [] }: MachineSpec, observation: DiskObservation): DataDisks {
+  const { talos, nodeAddresses } = observation;
   if (talos.mode !== 'configured' || talos.systemDisk === undefined)
     return { kind: 'unclear', reason: 'has not reported its system disk' };
   const own = talos.addresses.map(({ cidr }) => cidr.split('/')[0]);
@@ -39,29 +39,29 @@ export function dataDisks({ name, storage = [] }: MachineSpec, look: DiskLook): 
   // A device without a transport is virtual: it is built on other disks or on volumes.
   const physical = talos.disks.filter(({ transport }) => transport !== undefined);
   const named = storageDisks(storage, physical);
-  const unread = named.find(({ isUnprobed }) => isUnprobed === true);
-  if (unread !== undefined) return { kind: 'unclear', reason: `Talos has not probed ${unread.path} yet` };
+  const unprobed = named.find(({ isUnprobed }) => isUnprobed === true);
+  if (unprobed !== undefined) return { kind: 'unclear', reason: `Talos has not probed ${unprobed.path} yet` };
   const disks: DataDisk[] = [];
   const reasons = [
     ...(storage.length === 0 ? ['the rack file selects no data disks'] : []),
     ...storage
-      .filter((wish) => storageDisks([wish], physical).length === 0)
-      .map((wish) => `no disk matches the storage selector (${renderWish(wish)})`),
+      .filter((selector) => storageDisks([selector], physical).length === 0)
+      .map((selector) => `no disk matches the storage selector (${renderDiskSelector(selector)})`),
   ];
   for (const disk of named) {
     const id = idOf(disk, talos.disks);
-    const why = obstacles.map((obstacle) => obstacle(disk, look)).find((one) => one !== undefined);
+    const why = writeBlockers.map((obstacle) => obstacle(disk, observation)).find((one) => one !== undefined);
     if (id !== undefined && why === undefined) disks.push({ disk, id });
     else {
-      const nameless = 'has no unique serial or WWID, so it cannot be identified';
-      reasons.push(`${disk.path} (${id ?? 'no ID'}) ${why ?? nameless}`);
+      const noIdReason = 'has no unique serial or WWID, so it cannot be identified';
+      reasons.push(`${disk.path} (${id ?? 'no ID'}) ${why ?? noIdReason}`);
     }
   }
   return { kind: 'known', disks, reasons };
 }
 
 /** Conditions under which a disk must never be written. The first match is reported. */
-const obstacles: readonly ((disk: Disk, look: DiskLook) => string | undefined)[] = [
+const writeBlockers: readonly ((disk: Disk, observation: DiskObservation) => string | undefined)[] = [
   ({ name }, { talos }) => (name === talos.systemDisk ? 'is the Talos system disk' : undefined),
   ({ transport = '' }) =>
     ['usb', 'mmc', 'iscsi'].includes(transport) ? `is attached by ${transport} and may be disconnected` : undefined,

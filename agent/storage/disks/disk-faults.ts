@@ -8,12 +8,12 @@ export const noDataDisks = defineFault<{ rack: string }>('agent/no-data-disks', 
   remedy: () => 'Select data disks in the rack file, under storage of a machine or its class.',
 });
 
-interface Kept {
+interface DiskFaultDetails {
   readonly name: string;
   readonly reasons: readonly string[];
 }
 
-export const disksInUse = defineFault<Kept>('agent/disks-in-use', {
+export const disksInUse = defineFault<DiskFaultDetails>('agent/disks-in-use', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) => `Cannot wipe the data disks of ${name}: ${reasons.join('; ')}`,
@@ -21,7 +21,7 @@ export const disksInUse = defineFault<Kept>('agent/disks-in-use', {
   remedy: () => 'Stop whatever uses them, or select other disks under storage. Then run the same command again.',
 });
 
-export const disksHoldMore = defineFault<Kept>('agent/disks-hold-more', {
+export const unapprovedDiskContents = defineFault<DiskFaultDetails>('agent/disks-hold-more', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) =>
@@ -30,7 +30,7 @@ export const disksHoldMore = defineFault<Kept>('agent/disks-hold-more', {
   remedy: () => 'Run the same command again to review and confirm the current contents.',
 });
 
-export const disksNotEmptied = defineFault<Kept>('agent/disks-not-emptied', {
+export const disksNotWiped = defineFault<DiskFaultDetails>('agent/disks-not-emptied', {
   kind: 'operator',
   title: ({ name, reasons }) => `The data disks of ${name} are still not empty: ${reasons.join('; ')}`,
   state: () => 'Volume groups or arrays on them may be partly removed. No other disk was written.',

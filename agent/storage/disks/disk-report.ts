@@ -1,7 +1,7 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../../core/values/plural.ts';
-import type { NodeAgent } from '../node-agent/node-agent.ts';
+import type { NodeAgentClient } from '../node-agent/node-agent.ts';
 
 /** The health of one disk, of a machine's memory, or of a node agent that did not respond. */
 export interface DiskLine {
@@ -19,14 +19,14 @@ export interface DiskLine {
 /** Reports the disk and memory health of these machines, problems first. An unreachable machine is a problem. */
 export async function readDiskReport(
   machines: readonly Pick<MachineSpec, 'name'>[],
-  agent: Pick<NodeAgent, 'examine'>,
+  agent: Pick<NodeAgentClient, 'examine'>,
 ): Promise<readonly DiskLine[]> {
   const lines = await Promise.all(machines.map(({ name }) => linesOf(name, agent)));
-  const isWell = ({ troubles }: DiskLine) => Number(troubles.length === 0);
-  return lines.flat().toSorted((one, other) => isWell(one) - isWell(other));
+  const isHealthy = ({ troubles }: DiskLine) => Number(troubles.length === 0);
+  return lines.flat().toSorted((one, other) => isHealthy(one) - isHealthy(other));
 }
 
-async function linesOf(machine: string, agent: Pick<NodeAgent, 'examine'>): Promise<readonly DiskLine[]> {
+async function linesOf(machine: string, agent: Pick<NodeAgentClient, 'examine'>): Promise<readonly DiskLine[]> {
   try {
     const { disks, groups, memory } = await agent.examine(machine);
     const { corrected = 0, uncorrected = 0 } = memory ?? {};

@@ -4,19 +4,22 @@ import type { Rack } from '../../../core/machines/rack.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import type { DiskLook } from './data-disks.ts';
+import type { DiskObservation } from './data-disks.ts';
 
-export interface MachineLook extends DiskLook {
+export interface MachineDiskObservation extends DiskObservation {
   /** `undefined` when the cluster has no LINSTOR. */
   readonly linstor: NodeDisks | undefined;
 }
 
 /** Returns a function that reads a machine's current disks from Talos, Kubernetes and LINSTOR. */
-export function diskLook({
+export function diskInspector({
   cluster,
   options,
   watch,
-}: Pick<OpenRack, 'cluster' | 'options' | 'watch'>): (entry: MachineSpec, signal: AbortSignal) => Promise<MachineLook> {
+}: Pick<OpenRack, 'cluster' | 'options' | 'watch'>): (
+  entry: MachineSpec,
+  signal: AbortSignal,
+) => Promise<MachineDiskObservation> {
   const find = machineFinder({ spec: options.rackFile.spec, ...watch });
   return async (entry, signal) => {
     const [talos, [linstor, node]] = await Promise.all([
@@ -29,7 +32,7 @@ export function diskLook({
       ),
     ]);
     const nodeAddresses = node === undefined ? [] : internalAddresses(node);
-    return { talos, linstor, nodeAddresses, elsewhere: wwidsBeside(talos, watch.rack()) };
+    return { talos, linstor, nodeAddresses, elsewhere: wwidsOfOtherMachines(talos, watch.rack()) };
   };
 }
 
@@ -37,7 +40,7 @@ export function diskLook({
  * Lists the WWIDs that other machines report. A disk in a shelf or SAN may be attached to several machines and look
  * empty to each.
  */
-function wwidsBeside({ links }: TalosObservation, { machines }: Rack): ReadonlySet<string> {
+function wwidsOfOtherMachines({ links }: TalosObservation, { machines }: Rack): ReadonlySet<string> {
   const own = links.map(({ mac }) => mac);
   const others = [...machines.values()].filter(({ macs }) => !macs.some((mac) => own.includes(mac)));
   return new Set(others.flatMap(({ talos }) => talos?.disks ?? []).flatMap(({ wwid }) => wwid ?? []));

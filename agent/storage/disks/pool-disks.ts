@@ -1,11 +1,11 @@
 import { type PoolSpec, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { storageDisks } from '../../../rack/machines/choosing/resolve-disk.ts';
-import { type DataDisks, type DiskLook, dataDisks } from './data-disks.ts';
+import { type DataDisks, type DiskObservation, resolveDataDisks } from './data-disks.ts';
 
 /** Resolves the disks of one pool. Refuses disks that also match another pool, and a wrong disk count for a mirror. */
-export function poolDisks(entry: MachineSpec, pool: PoolSpec, look: DiskLook): DataDisks {
-  const known = dataDisks({ ...entry, storage: pool.disks }, look);
+export function resolvePoolDisks(entry: MachineSpec, pool: PoolSpec, observation: DiskObservation): DataDisks {
+  const known = resolveDataDisks({ ...entry, storage: pool.disks }, observation);
   if (known.kind === 'unclear') return known;
   const disks = known.disks.map(({ disk }) => disk);
   const shared = poolsOf(entry)
@@ -15,10 +15,13 @@ export function poolDisks(entry: MachineSpec, pool: PoolSpec, look: DiskLook): D
         ({ path }) => `${path} matches both pool ${pool.name} and pool ${other.name}`,
       ),
     );
-  return { ...known, reasons: [...known.reasons, ...shared, ...(pool.mirror ? whyNoMirror(pool, disks.length) : [])] };
+  return {
+    ...known,
+    reasons: [...known.reasons, ...shared, ...(pool.mirror ? mirrorProblems(pool, disks.length) : [])],
+  };
 }
 
-function whyNoMirror({ name, kind }: PoolSpec, disks: number): readonly string[] {
+function mirrorProblems({ name, kind }: PoolSpec, disks: number): readonly string[] {
   if (kind === 'zfs') return disks % 2 === 0 ? [] : [`mirrored pool ${name} needs pairs of disks but has ${disks}`];
   // LVM repairs only a whole mirror leg. With more than two disks, one new disk could not replace one failed disk.
   return disks === 2 ? [] : [`mirrored LVM pool ${name} needs exactly two disks but has ${disks}`];

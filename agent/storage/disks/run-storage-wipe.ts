@@ -3,18 +3,18 @@ import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
 import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
-import { nodeAgent } from '../node-agent/node-agent.ts';
+import { nodeAgentClient } from '../node-agent/node-agent.ts';
 import { disksInUse, noDataDisks } from './disk-faults.ts';
-import { diskLook } from './look-at-disks.ts';
-import { type HeldDataDisk, type HeldDisks, readHeldDisks } from './read-held-disks.ts';
+import { diskInspector } from './look-at-disks.ts';
+import { type DiskContentsResult, type NonEmptyDataDisk, readDiskContents } from './read-held-disks.ts';
 import { type PlannedDisks, viewDataDisks } from './view-data-disks.ts';
-import { type WipeDisks, wipeDisks } from './wipe-disks.ts';
+import { type WipeDisksOptions, wipeDisks } from './wipe-disks.ts';
 
 export interface StorageWipeOptions extends RackOptions {
   /** Machine names from the rack file. Empty means all machines with data disks. */
@@ -37,12 +37,12 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
       const { spec } = rack.options.rackFile;
       const machines = machinesToChange(rack, only).filter(({ storage = [] }) => storage.length > 0);
       if (machines.length === 0) throw noDataDisks({ rack: spec.name });
-      const deps = { look: diskLook(rack), agent: nodeAgent(spec, rack.cluster.kube, rack.ports.clock) };
-      const found = new Map<string, HeldDisks>();
-      const looks = machines.map((entry) =>
-        readDisks(entry, deps, answerTimeout, (disks) => found.set(entry.name, disks)),
+      const deps = { look: diskInspector(rack), agent: nodeAgentClient(spec, rack.cluster.kube, rack.ports.clock) };
+      const found = new Map<string, DiskContentsResult>();
+      const inspections = machines.map((entry) =>
+        inspectDisksStep(entry, deps, answerTimeout, (disks) => found.set(entry.name, disks)),
       );
-      const early = outcomeOf(await rack.execute(looks));
+      const early = outcomeOf(await rack.execute(inspections));
       if (early !== undefined) return { early };
 
       for (const [name, disks] of found)
@@ -65,7 +65,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
           if (held === undefined || wiped.length > 0) return undefined;
           throw disksInUse({ name: held.entry.name, reasons: held.reasons });
         },
-        ask: () => askApproval(view, names, approval),
+        ask: () => requestApproval(view, names, approval),
         assumed: 'flags' as const,
         plan: () => plan,
         done: `the data disks of ${names.join(', ')} are wiped`,
@@ -75,11 +75,11 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
   });
 
 /** A read-only step that runs before planning: the node agent reports the contents of the disks. */
-const readDisks = (
+const inspectDisksStep = (
   entry: MachineSpec,
-  { look, agent }: Pick<WipeDisks, 'look' | 'agent'>,
+  { look, agent }: Pick<WipeDisksOptions, 'look' | 'agent'>,
   timeout: Millis,
-  tell: (disks: HeldDisks) => void,
+  report: (disks: DiskContentsResult) => void,
 ): Step => ({
   id: `held-disks/${entry.name}`,
   title: `Inspect the data disks of ${entry.name}`,
@@ -88,22 +88,22 @@ const readDisks = (
   timeout,
   turn: { of: 'held-disks', limit: 10 },
   async check(_past, signal) {
-    const disks = await readHeldDisks(entry, await look(entry, signal), agent, signal);
+    const disks = await readDiskContents(entry, await look(entry, signal), agent, signal);
     if (disks.kind === 'unclear') return blocked(disks.reason);
-    tell(disks);
+    report(disks);
     return done;
   },
 });
 
 interface PlannedWipe extends PlannedDisks {
-  readonly disks: readonly HeldDataDisk[];
+  readonly disks: readonly NonEmptyDataDisk[];
 }
 
 /**
  * Plans the wipe of one machine; empty if its disks are blank. Shows the node agent's findings, which are more detailed
  * than those of Talos.
  */
-function plannedWipe(entry: MachineSpec, found: HeldDisks | undefined): readonly PlannedWipe[] {
+function plannedWipe(entry: MachineSpec, found: DiskContentsResult | undefined): readonly PlannedWipe[] {
   if (found?.kind === 'refused') return [{ entry, disks: [], reasons: found.reasons }];
   if (found?.kind !== 'known' || found.disks.length === 0) return [];
   const disks = found.disks.map((one) => {

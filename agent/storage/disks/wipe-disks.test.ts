@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
-import { emptyDisks, lookAtDisks } from '../../../node-agent/emptying/empty-disks.ts';
+import { inspectNodeDisks, wipeNodeDisks } from '../../../node-agent/emptying/empty-disks.ts';
 import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
 import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import type { Signature } from '../../../simulator/scenario.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
-import type { MachineLook } from './look-at-disks.ts';
-import { readHeldDisks } from './read-held-disks.ts';
+import type { MachineDiskObservation } from './look-at-disks.ts';
+import { readDiskContents } from './read-held-disks.ts';
 import { wipeDisks } from './wipe-disks.ts';
 
 const entry = { name: 'n1', role: 'worker', address: '10.0.0.1', disk: {}, storage: [{ serial: 'OLD' }] } as const;
@@ -21,7 +21,7 @@ function machine(pools: readonly string[] = []) {
     signatures: [{ partition: 0, name: 'lvm2-pv' }],
   });
   const world = nodePrograms([disk]);
-  const look = async (): Promise<MachineLook> => ({
+  const look = async (): Promise<MachineDiskObservation> => ({
     talos: {
       ...{ ...inMaintenance, mode: 'configured', address: '', links: [], systemDisk: 'nvme0n1' },
       addresses: [{ link: 'eth0', cidr: '10.0.0.1/24' }],
@@ -34,12 +34,13 @@ function machine(pools: readonly string[] = []) {
     },
   });
   const agent = {
-    look: (_node: string, ...asked: [Parameters<typeof lookAtDisks>[1], unknown?]) => lookAtDisks(world, asked[0]),
-    empty: (_node: string, ...asked: [Parameters<typeof lookAtDisks>[1], readonly string[], unknown?]) =>
-      emptyDisks(world, asked[0], asked[1]),
+    look: (_node: string, ...asked: [Parameters<typeof inspectNodeDisks>[1], unknown?]) =>
+      inspectNodeDisks(world, asked[0]),
+    empty: (_node: string, ...asked: [Parameters<typeof inspectNodeDisks>[1], readonly string[], unknown?]) =>
+      wipeNodeDisks(world, asked[0], asked[1]),
   };
   const held = async () => {
-    const found = await readHeldDisks(entry, await look(), agent, signal);
+    const found = await readDiskContents(entry, await look(), agent, signal);
     return found.kind === 'known' ? found.disks : [];
   };
   return { disk, look, agent, held };

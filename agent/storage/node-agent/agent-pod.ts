@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../../cluster/index.ts';
-import type { Order } from '../../../core/node-agent/protocol.ts';
+import type { NodeCommand } from '../../../core/node-agent/protocol.ts';
 
 /**
  * Builds the pod that runs one node agent command. It is named after the node, so that two cannot run there at once.
  */
-export const agentPod = (node: string, image: string, order: Order): KubeObject => ({
+export const nodeAgentPod = (node: string, image: string, command: NodeCommand): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: {
@@ -22,10 +22,10 @@ export const agentPod = (node: string, image: string, order: Order): KubeObject 
     // Needed to see the host's mounts and to query DRBD.
     ...{ hostPID: true, hostNetwork: true },
     // Ends the pod even if the computer that started it is gone.
-    activeDeadlineSeconds: order.do === 'arrange' ? 3 * 24 * 3600 : 1800,
+    activeDeadlineSeconds: command.do === 'arrange' ? 3 * 24 * 3600 : 1800,
     containers: [
       {
-        ...{ name: 'agent', image, args: [JSON.stringify(order)] },
+        ...{ name: 'agent', image, args: [JSON.stringify(command)] },
         securityContext: { privileged: true },
         volumeMounts: [{ name: 'dev', mountPath: '/dev' }],
       },

@@ -1,10 +1,10 @@
 import {
   type KubeClient,
-  type LinstorOrder,
-  linstorOrders,
+  type LinstorRequest,
+  linstorRequests,
   readPaths,
   readStorage,
-  tellLinstor,
+  sendToLinstor,
 } from '../../../cluster/index.ts';
 import { defineFault } from '../../../core/fault.ts';
 import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
@@ -30,7 +30,7 @@ const noAddress = defineFault<{ name: string; why: string }>('agent/no-replicati
  * keep their path, with a warning: switching to an untested network could disconnect all replicas at once. Fault
  * `agent/no-replication-address`.
  */
-export async function proposePaths(
+export async function proposeReplicationPaths(
   { cluster: { kube }, options, watch }: OpenRack,
   machines: readonly MachineSpec[],
 ): Promise<Plan> {
@@ -48,7 +48,7 @@ export async function proposePaths(
     });
   };
   const addresses = new Map(await Promise.all(machines.map(addressOf)));
-  const { orders, kept } = await kube((client) => readMissing(client, addresses, options.stop));
+  const { orders, kept } = await kube((client) => readMissingPaths(client, addresses, options.stop));
   if (kept.length > 0)
     options.emit({
       type: 'plan.doubted',
@@ -56,31 +56,31 @@ export async function proposePaths(
     });
   if (orders.length === 0) return [];
   return [
-    defineStep<readonly LinstorOrder[]>({
+    defineStep<readonly LinstorRequest[]>({
       id: 'replication-paths',
       title: `Configure DRBD replication over ${subnet}`,
       after: [],
       timeout: minutes(60),
       async check(_past, signal) {
-        const { orders: found } = await kube((client) => readMissing(client, addresses, signal));
+        const { orders: found } = await kube((client) => readMissingPaths(client, addresses, signal));
         return found.length === 0
           ? done
           : todo(`${plural(found.length, 'interface or path', 'interfaces or paths')} missing in LINSTOR`, { found });
       },
       apply: (found, signal) =>
         kube(async (client) => {
-          for (const order of found) await tellLinstor(client, order, signal);
+          for (const order of found) await sendToLinstor(client, order, signal);
         }),
     }),
   ];
 }
 
-async function readMissing(client: KubeClient, addresses: ReadonlyMap<string, string>, signal: AbortSignal) {
+async function readMissingPaths(client: KubeClient, addresses: ReadonlyMap<string, string>, signal: AbortSignal) {
   const [paths, reading] = await Promise.all([readPaths(client, signal), readStorage(client, signal)]);
-  const orders: LinstorOrder[] = [];
+  const orders: LinstorRequest[] = [];
   for (const [name, address] of addresses) {
     const known = paths.addresses.get(name);
-    if (known === undefined) orders.push(linstorOrders.addAddress(name, address));
+    if (known === undefined) orders.push(linstorRequests.addAddress(name, address));
     else if (known !== address)
       throw noAddress({ name, why: `LINSTOR has the address ${known} for it, but the machine has ${address}` });
   }
@@ -88,9 +88,9 @@ async function readMissing(client: KubeClient, addresses: ReadonlyMap<string, st
   const names = [...new Set([...addresses.keys(), ...paths.addresses.keys()])];
   for (const [at, one] of [...addresses.keys()].entries()) {
     const shared = reading === undefined ? [] : resourcesOn(reading, one).flatMap(([, parts]) => parts);
-    for (const other of names.slice(at + 1).filter((name) => !paths.areJoined(one, name)))
+    for (const other of names.slice(at + 1).filter((name) => !paths.hasPath(one, name)))
       if (shared.some(({ node }) => node === other)) kept.push(`${one} and ${other}`);
-      else orders.push(linstorOrders.setPath(one, other));
+      else orders.push(linstorRequests.setPath(one, other));
   }
   return { orders, kept };
 }

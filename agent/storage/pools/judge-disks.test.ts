@@ -3,7 +3,7 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { judgeDisks } from './judge-disks.ts';
+import { inspectPoolDisksStep } from './judge-disks.ts';
 
 const entry = { name: 'n1', role: 'worker', address: '', disk: {}, storage: [{ serial: 'D1' }] } as const;
 const running = { ...inMaintenance, mode: 'configured', address: '', links: [], systemDisk: 'vda' } as const;
@@ -14,7 +14,7 @@ it('refuses a non-empty disk at once, unless LINSTOR may still be creating the p
   const clock = new VirtualClock();
   const told: string[] = [];
   const stepOf = (wasAsked: boolean) =>
-    judgeDisks({
+    inspectPoolDisksStep({
       ...{ entry, pool: barePool(entry.storage), isLocal: false, clock, wasAsked, timeout: minutes(5) },
       look: async () => ({
         ...{ talos: { ...running, addresses }, linstor: { nodes, pools: [], free: [] } },

@@ -4,7 +4,7 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import type { Disk, TalosObservation } from '../../../core/machines/machine.ts';
 import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { judgePool, type PoolLook } from './judge-pool.ts';
+import { evaluatePool, type PoolObservation } from './judge-pool.ts';
 
 const disk = (name: string, more: Partial<Disk> = {}): Disk => ({
   ...{ name, path: `/dev/${name}`, serial: `S-${name}`, sizeBytes: 2_000n, transport: 'nvme' },
@@ -23,9 +23,9 @@ const judge = (
     storage = [{ serial: 'S-b' }, { serial: 'S-c' }],
     nodeAddresses = ['10.0.0.1'],
     ...talos
-  }: Partial<TalosObservation & Pick<MachineSpec, 'storage'> & Pick<PoolLook, 'nodeAddresses'>> = {},
+  }: Partial<TalosObservation & Pick<MachineSpec, 'storage'> & Pick<PoolObservation, 'nodeAddresses'>> = {},
 ) =>
-  judgePool(
+  evaluatePool(
     {
       entry: { name: 'n1', role: 'worker', address: '10.0.0.1', disk: { serial: 'S-a' }, storage },
       pool: barePool(storage),
@@ -44,7 +44,7 @@ const judge = (
 
 const refuses = (reason: RegExp) => ({ kind: 'refused', reasons: [expect.stringMatching(reason) as string] });
 
-describe('judgePool', () => {
+describe('evaluatePool', () => {
   it('selects every matching disk and identifies it by serial or WWID', () => {
     expect(judge()).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
     const both = { storage: [{ transport: 'sas' }] };

@@ -1,16 +1,16 @@
 import { type NodeDisks, providers } from '../../../cluster/index.ts';
 import type { Disk } from '../../../core/machines/machine.ts';
-import type { SurveyAnswer } from '../../../core/node-agent/protocol.ts';
+import type { SurveyResponse } from '../../../core/node-agent/protocol.ts';
 import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
-import { nodeTroubles } from '../../disruption/volumes/resource-troubles.ts';
+import { linstorNodeProblems } from '../../disruption/volumes/resource-troubles.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
-import type { MachineLook } from '../disks/look-at-disks.ts';
-import { poolDisks } from '../disks/pool-disks.ts';
+import type { MachineDiskObservation } from '../disks/look-at-disks.ts';
+import { resolvePoolDisks } from '../disks/pool-disks.ts';
 import type { MachinePool } from './machine-pool.ts';
 
 /** A machine's disks, plus what LINSTOR, the node agent or both report about this pool. */
-export interface PoolLook extends MachineLook {
-  readonly survey?: SurveyAnswer;
+export interface PoolObservation extends MachineDiskObservation {
+  readonly survey?: SurveyResponse;
 }
 
 export type PoolVerdict =
@@ -28,18 +28,18 @@ export type PoolVerdict =
   | { readonly kind: 'free'; readonly disks: readonly DataDisk[] };
 
 /** Decides whether a machine has a pool, or from which disks to create it: all that its selectors match, or none. */
-export function judgePool(wanted: MachinePool, look: PoolLook): PoolVerdict {
+export function evaluatePool(wanted: MachinePool, observation: PoolObservation): PoolVerdict {
   const { entry, pool, isLocal } = wanted;
-  const { linstor, survey } = look;
-  const told = linstor && judgeRegistered(wanted, linstor);
-  if (told !== undefined) return told;
-  const known = poolDisks(entry, pool, look);
+  const { linstor, survey } = observation;
+  const registered = linstor && evaluateRegisteredPool(wanted, linstor);
+  if (registered !== undefined) return registered;
+  const known = resolvePoolDisks(entry, pool, observation);
   if (known.kind === 'unclear') return known;
   const { disks } = known;
   const state = survey?.state ?? 'absent';
   const reasons = [
     ...known.reasons,
-    ...(state === 'absent' ? whyNotFree(wanted, disks, look) : []),
+    ...(state === 'absent' ? unusableDiskReasons(wanted, disks, observation) : []),
     ...(state === 'used' && !isLocal
       ? [`pool ${pool.name} exists but is not registered in LINSTOR, and it has volumes or uses other disks`]
       : []),
@@ -50,9 +50,12 @@ export function judgePool(wanted: MachinePool, look: PoolLook): PoolVerdict {
 }
 
 /** Returns `undefined` when LINSTOR does not have the pool and nothing there prevents creating it. */
-function judgeRegistered({ entry, pool: { name, kind } }: MachinePool, linstor: NodeDisks): PoolVerdict | undefined {
-  const [trouble] = nodeTroubles(entry.name, linstor.nodes);
-  if (trouble !== undefined) return { kind: 'unclear', reason: trouble };
+function evaluateRegisteredPool(
+  { entry, pool: { name, kind } }: MachinePool,
+  linstor: NodeDisks,
+): PoolVerdict | undefined {
+  const [nodeProblem] = linstorNodeProblems(entry.name, linstor.nodes);
+  if (nodeProblem !== undefined) return { kind: 'unclear', reason: nodeProblem };
   const pools = linstor.pools.filter(({ node }) => node === entry.name);
   const pool = pools.find((one) => one.name === name);
   if (pool === undefined) {
@@ -68,9 +71,13 @@ function judgeRegistered({ entry, pool: { name, kind } }: MachinePool, linstor: 
   return { kind: 'unclear', reason: `LINSTOR has not reported the size of pool ${name} yet` };
 }
 
-const whyNotFree = ({ pool }: MachinePool, disks: readonly DataDisk[], look: PoolLook): readonly string[] => [
+const unusableDiskReasons = (
+  { pool }: MachinePool,
+  disks: readonly DataDisk[],
+  observation: PoolObservation,
+): readonly string[] => [
   ...disks.flatMap(({ disk, id }) => {
-    const why = obstacles.map((obstacle) => obstacle(disk, look)).find((found) => found !== undefined);
+    const why = diskBlockers.map((obstacle) => obstacle(disk, observation)).find((found) => found !== undefined);
     return why === undefined ? [] : [`${disk.path} (${id}) ${why}`];
   }),
   ...(pool.mirror && new Set(disks.map(({ disk }) => disk.sizeBytes)).size > 1
@@ -79,7 +86,7 @@ const whyNotFree = ({ pool }: MachinePool, disks: readonly DataDisk[], look: Poo
 ];
 
 /** Conditions that exclude a disk from a pool. The first match is reported. */
-const obstacles: readonly ((disk: Disk, look: PoolLook) => string | undefined)[] = [
+const diskBlockers: readonly ((disk: Disk, observation: PoolObservation) => string | undefined)[] = [
   ({ signatures }) => (signatures.length > 0 ? `holds ${signatures.join(', ')}` : undefined),
   ({ path }, { linstor }) =>
     linstor === undefined || linstor.free.some((free) => free.path === path)

@@ -17,7 +17,7 @@ export const machinePools = (
   machines.flatMap((entry) => poolsOf(entry).map((pool) => ({ entry, pool, isLocal: storage?.driver === 'local' })));
 
 /** Returns `pool/n1` for the default pool and `pool/n1/fast` for any other. */
-export const stepIdOf = (kind: string, { entry, pool }: MachinePool): string =>
+export const poolStepId = (kind: string, { entry, pool }: MachinePool): string =>
   forPool(`${kind}/${entry.name}`, pool.name, '/');
 
 /**

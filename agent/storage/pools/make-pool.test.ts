@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { linstorOrders, readNodeDisks, tellLinstor } from '../../../cluster/index.ts';
+import { linstorRequests, readNodeDisks, sendToLinstor } from '../../../cluster/index.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import type { Disk } from '../../../core/machines/machine.ts';
@@ -10,7 +10,7 @@ import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { RecordedLinstor } from '../../../test/fakes/recorded-linstor.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { makePool } from './make-pool.ts';
+import { createPoolStep } from './make-pool.ts';
 
 const vdb: Disk = {
   ...{ name: 'vdb', path: '/dev/vdb', serial: 'D1', sizeBytes: 2n ** 31n, transport: 'virtio' },
@@ -26,7 +26,7 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
   const machine = { disk: vdb, looks: 0, onLook: (_look: number): void => undefined, onCreate: async () => {} };
   const run = async () => {
     const [pause, stop] = [new AbortController().signal, new AbortController().signal];
-    const step = makePool({
+    const step = createPoolStep({
       entry,
       pool: barePool(entry.storage),
       isLocal: false,
@@ -51,7 +51,7 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
       },
       async create({ pool }, disks, signal) {
         const paths = disks.map(({ disk }) => disk.path);
-        await tellLinstor(linstor.client, linstorOrders.makePool('n1', pool, paths), signal);
+        await sendToLinstor(linstor.client, linstorRequests.makePool('n1', pool, paths), signal);
         await machine.onCreate();
       },
     });
@@ -67,7 +67,7 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
   return { run, machine, linstor, waited, clock, files };
 }
 
-describe('makePool', () => {
+describe('createPoolStep', () => {
   it('requests the pool once and is done when LINSTOR reports it', async () => {
     const { run, linstor } = desk();
     expect([await run(), await run(), linstor.orders]).toEqual(['pool/n1', 'pool/n1', 1]);

@@ -4,16 +4,16 @@ import type { Clock } from '../../../core/ports.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { diskChanged } from '../../../installer/steps/installer-faults.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
-import { judgePool, type PoolLook } from './judge-pool.ts';
-import { type MachinePool, stepIdOf } from './machine-pool.ts';
+import { evaluatePool, type PoolObservation } from './judge-pool.ts';
+import { type MachinePool, poolStepId } from './machine-pool.ts';
 import { disksNotFree } from './pool-faults.ts';
-import { atWork, stillAtWork } from './still-at-work.ts';
+import { pendingRequestReason, pendingRequestTimer } from './still-at-work.ts';
 
-export interface MakePool extends MachinePool {
+export interface CreatePoolOptions extends MachinePool {
   /** The disks that the operator approved. Empty for a blocked machine. */
   readonly approved: readonly DataDisk[];
   /** Reads the current state from Talos and LINSTOR. */
-  readonly look: (wanted: MachinePool, signal: AbortSignal) => Promise<PoolLook>;
+  readonly look: (wanted: MachinePool, signal: AbortSignal) => Promise<PoolObservation>;
   readonly create: (wanted: MachinePool, disks: readonly DataDisk[], signal: AbortSignal) => Promise<void>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
@@ -22,24 +22,24 @@ export interface MakePool extends MachinePool {
  * Creates a storage pool from the approved disks, provided that both Talos and the pool's creator (LINSTOR or the node
  * agent) report them as empty.
  */
-export function makePool({ approved, look, create, clock, ...wanted }: MakePool): Step {
+export function createPoolStep({ approved, look, create, clock, ...wanted }: CreatePoolOptions): Step {
   const {
     entry: { name },
     pool,
   } = wanted;
-  let isAtWork = stillAtWork(clock);
+  let mayBeCreating = pendingRequestTimer(clock);
   return defineStep<readonly DataDisk[]>({
-    id: stepIdOf('pool', wanted),
+    id: poolStepId('pool', wanted),
     title: `Create storage pool ${pool.name} on ${name} (${pool.kind}${pool.mirror ? ', mirrored' : ''})`,
     machine: name,
     after: [],
     timeout: minutes(20),
     turn: { of: 'pool', limit: 10 },
     async check({ uncertain }, signal) {
-      const verdict = judgePool(wanted, await look(wanted, signal));
+      const verdict = evaluatePool(wanted, await look(wanted, signal));
       if (verdict.kind === 'made') return done;
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
-      if (uncertain && isAtWork()) return blocked(atWork);
+      if (uncertain && mayBeCreating()) return blocked(pendingRequestReason);
       if (verdict.kind === 'other')
         throw disksNotFree({ names: [name], reasons: [`it has other pools: ${verdict.pools.join(', ')}`] });
       if (verdict.kind === 'refused') throw disksNotFree({ names: [name], reasons: verdict.reasons });
@@ -51,24 +51,24 @@ export function makePool({ approved, look, create, clock, ...wanted }: MakePool)
         memory: { disks: idsOf(disks) },
       });
     },
-    gates: [stillFree(wanted, look)],
+    gates: [disksFreeGate(wanted, look)],
     async apply(disks, signal) {
       await create(wanted, disks, signal).finally(() => {
-        isAtWork = stillAtWork(clock);
+        mayBeCreating = pendingRequestTimer(clock);
       });
     },
   });
 }
 
 /** Rechecks the disks. LINSTOR takes device paths, and a reboot may assign those to other disks. */
-const stillFree = (wanted: MachinePool, look: MakePool['look']): Gate<readonly DataDisk[]> => ({
+const disksFreeGate = (wanted: MachinePool, look: CreatePoolOptions['look']): Gate<readonly DataDisk[]> => ({
   id: 'disks-free',
   title: 'Each approved disk is still empty and at the same path',
   // Cannot be overridden: LINSTOR creates ZFS pools with force, overwriting whatever is there.
   isFinal: true,
   async check(found, signal) {
-    const now = judgePool(wanted, await look(wanted, signal));
-    const isSame = now.kind === 'free' && placesOf(now.disks) === placesOf(found);
+    const now = evaluatePool(wanted, await look(wanted, signal));
+    const isSame = now.kind === 'free' && idsAndPathsOf(now.disks) === idsAndPathsOf(found);
     return isSame ? pass : wait('the disks have changed since they were checked');
   },
 });
@@ -79,7 +79,7 @@ const idsOf = (disks: readonly DataDisk[]) =>
     .toSorted()
     .join(', ');
 
-const placesOf = (disks: readonly DataDisk[]) =>
+const idsAndPathsOf = (disks: readonly DataDisk[]) =>
   disks
     .map(({ disk, id }) => `${id} ${disk.path}`)
     .toSorted()

@@ -12,7 +12,7 @@ export const disksNotFree = defineFault<{ names: readonly string[]; reasons: rea
   },
 );
 
-export const poolNotMade = defineFault<{ name: string; reasons: readonly string[] }>('agent/pool-not-made', {
+export const poolNotCreated = defineFault<{ name: string; reasons: readonly string[] }>('agent/pool-not-made', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, reasons }) => `The node agent could not create the pool on ${name}: ${reasons.join('; ')}`,

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { readPaths, readStorage } from '../../../cluster/index.ts';
 import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { storageWipe } from '../disks/run-storage-wipe.ts';
-import { firstPools, storageApply } from './run-storage-apply.ts';
+import { createInitialPools, storageApply } from './run-storage-apply.ts';
 
 const [a, b] = [{ model: 'a' }, { model: 'b' }];
 const groupsOn = (rack: StorageRack) => rack.disksOf('n1').map(({ group, layout }) => group ?? layout.zpool);
@@ -82,10 +82,10 @@ describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => 
 
   it('adds no disk to an existing pool during an install', async () => {
     const rack = new StorageRack({ storage, pools: [a] });
-    expect(await rack.run(firstPools)).toBe('done');
+    expect(await rack.run(createInitialPools)).toBe('done');
     const before = groupsOn(rack);
     rack.rewrite({ storage, pools: [{ disks: [a, b] }] });
-    expect(await rack.run(firstPools)).toBe('shown');
+    expect(await rack.run(createInitialPools)).toBe('shown');
     expect(groupsOn(rack)).toEqual(before);
     expect(await rack.run(storageApply)).toBe('done');
     expect(groupsOn(rack)).not.toEqual(before);
@@ -135,9 +135,9 @@ describe('storage apply', () => {
     const rack = new StorageRack({ pools: [a], storage: { network: '10.40.0.0/24' } });
     rack.linstor.volumes.make('orders', 'data', ['n1', 'n2']);
     expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
-    const { addresses, areJoined } = await readPaths(rack.client);
+    const { addresses, hasPath } = await readPaths(rack.client);
     expect(addresses.get('n2')).toBe('10.40.0.12');
-    expect([areJoined('n1', 'n2'), areJoined('n3', 'n1'), areJoined('n2', 'n3')]).toEqual([false, true, true]);
+    expect([hasPath('n1', 'n2'), hasPath('n3', 'n1'), hasPath('n2', 'n3')]).toEqual([false, true, true]);
     expect(told(rack)).toContain('are not moved to 10.40.0.0/24: n1 and n2');
   });
 

@@ -1,22 +1,22 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
 import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
-import { proposeChanges } from '../arranging/propose-changes.ts';
+import { proposePoolUpdates } from '../arranging/propose-changes.ts';
 import { noDataDisks } from '../disks/disk-faults.ts';
 import { type PlannedDisks, viewDataDisks } from '../disks/view-data-disks.ts';
-import { nodeAgent } from '../node-agent/node-agent.ts';
-import { proposePaths } from '../paths/propose-paths.ts';
-import { proposeProof } from '../proof/propose-proof.ts';
-import { judgeDisks } from './judge-disks.ts';
+import { nodeAgentClient } from '../node-agent/node-agent.ts';
+import { proposeReplicationPaths } from '../paths/propose-paths.ts';
+import { proposeVolumeTest } from '../proof/propose-proof.ts';
+import { inspectPoolDisksStep } from './judge-disks.ts';
 import { type PoolVerdict } from './judge-pool.ts';
-import { type MachinePool, machinePools, stepIdOf } from './machine-pool.ts';
-import { makePool } from './make-pool.ts';
+import { type MachinePool, machinePools, poolStepId } from './machine-pool.ts';
+import { createPoolStep } from './make-pool.ts';
 import { poolDeps } from './pool-deps.ts';
 import { disksNotFree } from './pool-faults.ts';
 
@@ -26,7 +26,7 @@ export interface StorageApplyOptions extends RackOptions {
   readonly approval: Approval;
   readonly answerTimeout: Millis;
   /** Do not add disks to existing pools or remove disks from them. */
-  readonly leavesPools?: true;
+  readonly skipsPoolUpdates?: true;
 }
 
 /** Creates and updates the storage pools of each machine to match the rack file. Never throws. */
@@ -37,10 +37,10 @@ export const runStorageApply = (options: StorageApplyOptions, ports: RackPorts):
  * The storage part of an install: creates pools from empty disks and tests a volume in them. Existing pools stay
  * unchanged, even if the rack file differs.
  */
-export const firstPools = (options: RackOptions & Pick<StorageApplyOptions, 'approval'>): RackJob =>
-  storageApply({ ...options, only: [], answerTimeout: minutes(10), leavesPools: true });
+export const createInitialPools = (options: RackOptions & Pick<StorageApplyOptions, 'approval'>): RackJob =>
+  storageApply({ ...options, only: [], answerTimeout: minutes(10), skipsPoolUpdates: true });
 
-export const storageApply = ({ only, approval, answerTimeout, leavesPools }: StorageApplyOptions): RackJob =>
+export const storageApply = ({ only, approval, answerTimeout, skipsPoolUpdates }: StorageApplyOptions): RackJob =>
   operate({
     async steps({ memory, options }) {
       if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
@@ -50,17 +50,17 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
       const { emit, rackFile } = rack.options;
       const wanted = machinePools(rackFile.spec, machinesToChange(rack, only));
       if (wanted.length === 0) throw noDataDisks({ rack: rackFile.spec.name });
-      const agent = nodeAgent(rackFile.spec, rack.cluster.kube, rack.ports.clock);
+      const agent = nodeAgentClient(rackFile.spec, rack.cluster.kube, rack.ports.clock);
       const deps = poolDeps(rack, agent);
       const verdicts = new Map<MachinePool, PoolVerdict>();
-      const looks = wanted.map((one) =>
-        judgeDisks({
+      const inspections = wanted.map((one) =>
+        inspectPoolDisksStep({
           ...{ ...one, look: deps.look, clock: deps.clock, timeout: answerTimeout },
-          wasAsked: rack.journal.pastOf(stepIdOf('pool', one)).uncertain,
+          wasAsked: rack.journal.pastOf(poolStepId('pool', one)).uncertain,
           tell: (verdict) => verdicts.set(one, verdict),
         }),
       );
-      const early = outcomeOf(await rack.execute(looks));
+      const early = outcomeOf(await rack.execute(inspections));
       if (early !== undefined) return { early };
 
       for (const [{ entry, pool }, verdict] of verdicts)
@@ -70,14 +70,14 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
         }
       const pools = wanted.flatMap((one) => plannedPool(one, verdicts.get(one)));
       const pooled = wanted.filter((one) => verdicts.get(one)?.kind === 'made');
-      const changes = await proposeChanges(rack, agent, leavesPools ? [] : pooled, answerTimeout);
+      const changes = await proposePoolUpdates(rack, agent, skipsPoolUpdates ? [] : pooled, answerTimeout);
       if ('early' in changes) return changes;
       const fresh = pools.filter(({ disks }) => disks.length > 0);
       // Paths are set before pools are created, while there is no volume whose path would change.
-      const paths = await proposePaths(rack, [...new Set([...fresh, ...pooled].map(({ entry }) => entry))]);
+      const paths = await proposeReplicationPaths(rack, [...new Set([...fresh, ...pooled].map(({ entry }) => entry))]);
       const after = paths.map(({ id }) => id);
-      const made = pools.map((one) => ({ ...makePool({ ...deps, ...one, approved: one.disks }), after }));
-      const plan = [...paths, ...made, ...changes.steps, ...(await proposeProof(rack, { fresh, pooled, after }))];
+      const made = pools.map((one) => ({ ...createPoolStep({ ...deps, ...one, approved: one.disks }), after }));
+      const plan = [...paths, ...made, ...changes.steps, ...(await proposeVolumeTest(rack, { fresh, pooled, after }))];
       const view = await viewDataDisks(rack, [...pools, ...changes.planned], plan, {
         check: 'data-disks-free',
         hint: 'This command never wipes disks. Run rackwright storage wipe, or select other disks under storage.',
@@ -91,16 +91,16 @@ export const storageApply = ({ only, approval, answerTimeout, leavesPools }: Sto
           const reasons = pools.flatMap((pool) => pool.reasons.map((reason) => of(pool.entry.name) + reason));
           throw disksNotFree({ names, reasons });
         },
-        ask: () => askApproval(view, [], approval),
+        ask: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `${renderMade(fresh) || 'the plan was applied'}; workloads that wait for volumes continue automatically`,
+        done: `${describeCreatedPools(fresh) || 'the plan was applied'}; workloads that wait for volumes continue automatically`,
         ...(rackFile.spec.platform && rackFile.spec.flux.source && { next: `rackwright up ${rackFile.file}` }),
       };
     },
   });
 
-const renderMade = (fresh: readonly MachinePool[]) =>
+const describeCreatedPools = (fresh: readonly MachinePool[]) =>
   [...Map.groupBy(fresh, ({ pool }) => pool.name)]
     .map(([name, all]) => `pool ${name} created on ${all.map(({ entry }) => entry.name).join(', ')}`)
     .join('; ');

@@ -15,5 +15,5 @@ export async function findLocalClass(kube: KubeClient, pool: string): Promise<Vo
     .flatMap((container) => digText(container, 'image') ?? [])
     .find((one) => /openebs\/(lvm|zfs)-driver/.test(one));
   if (chosen === undefined || image === undefined) return undefined;
-  return { name: chosen.metadata.name, image, copies: 1, isSeenEverywhere: false };
+  return { name: chosen.metadata.name, image, copies: 1, allowsRemoteAccess: false };
 }

@@ -4,17 +4,17 @@ import { forPool } from '../../../core/rack-spec/pools-of.ts';
 const namespace = 'kube-system';
 const metadataOf = (name: string) => ({ name, namespace, labels: { 'app.kubernetes.io/managed-by': 'rackwright' } });
 
-export interface ProofObject {
+export interface VolumeTestObject {
   readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
   readonly namespace: string;
 }
 
-export type Proof = Readonly<Record<'claim' | 'writer' | 'reader', ProofObject>>;
+export type VolumeTestObjects = Readonly<Record<'claim' | 'writer' | 'reader', VolumeTestObject>>;
 
 /** Names the PVC and the two pods that test a pool. */
-export function proofIn(pool: string): Proof {
+export function volumeTestObjects(pool: string): VolumeTestObjects {
   const name = forPool('rackwright-volume', pool);
   return {
     claim: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace },
@@ -23,7 +23,7 @@ export function proofIn(pool: string): Proof {
   };
 }
 
-export const claimOf = ({ claim }: Proof, { name }: VolumeClass): KubeObject => ({
+export const testPvc = ({ claim }: VolumeTestObjects, { name }: VolumeClass): KubeObject => ({
   ...{ apiVersion: claim.apiVersion, kind: claim.kind, metadata: metadataOf(claim.name) },
   spec: { storageClassName: name, accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '16Mi' } } },
 });
@@ -31,20 +31,26 @@ export const claimOf = ({ claim }: Proof, { name }: VolumeClass): KubeObject => 
 const file = '/volume/written-by';
 
 /** A pod that writes its own UID, a value that no earlier pod can have written. */
-export const writerOn = ({ claim, writer }: Proof, node: string | undefined, { image }: VolumeClass): KubeObject =>
-  podOn(node, { ...writer, claim, image, command: ['cp', '/own/uid', file] });
+export const writerPod = (
+  { claim, writer }: VolumeTestObjects,
+  node: string | undefined,
+  { image }: VolumeClass,
+): KubeObject => testPod(node, { ...writer, claim, image, command: ['cp', '/own/uid', file] });
 
-export const readerOn = ({ claim, reader }: Proof, node: string | undefined, { image }: VolumeClass): KubeObject =>
-  podOn(node, { ...reader, claim, image, command: ['cat', file] });
+export const readerPod = (
+  { claim, reader }: VolumeTestObjects,
+  node: string | undefined,
+  { image }: VolumeClass,
+): KubeObject => testPod(node, { ...reader, claim, image, command: ['cat', file] });
 
-interface ProofPod {
+interface VolumeTestPod {
   readonly name: string;
-  readonly claim: ProofObject;
+  readonly claim: VolumeTestObject;
   readonly image: string;
   readonly command: readonly string[];
 }
 
-const podOn = (node: string | undefined, { name, claim, image, command }: ProofPod): KubeObject => ({
+const testPod = (node: string | undefined, { name, claim, image, command }: VolumeTestPod): KubeObject => ({
   ...{ apiVersion: 'v1', kind: 'Pod', metadata: metadataOf(name) },
   spec: {
     // Uses a selector instead of nodeName: WaitForFirstConsumer volumes are provisioned only after the scheduler picks

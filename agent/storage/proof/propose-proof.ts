@@ -2,9 +2,9 @@ import { findVolumeClass, readStorage } from '../../../cluster/index.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import { plural } from '../../../core/values/plural.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { type MachinePool, stepIdOf } from '../pools/machine-pool.ts';
+import { type MachinePool, poolStepId } from '../pools/machine-pool.ts';
 import { findLocalClass } from './find-local-class.ts';
-import { areVolumesProven, proveVolumes } from './prove-volumes.ts';
+import { volumeTestSteps, wasVolumeTested } from './prove-volumes.ts';
 
 type Rack = Pick<OpenRack, 'cluster' | 'journal' | 'options'>;
 
@@ -20,15 +20,15 @@ interface Pools {
  * Plans a test volume for each pool name, and again whenever more nodes have that pool. Skips the test, with a warning,
  * if no volume can be provisioned yet.
  */
-export async function proposeProof(rack: Rack, { fresh, pooled, after }: Pools): Promise<Plan> {
-  const proofs = [...new Set([...fresh, ...pooled].map(({ pool }) => pool.name))].map((name) => {
+export async function proposeVolumeTest(rack: Rack, { fresh, pooled, after }: Pools): Promise<Plan> {
+  const tests = [...new Set([...fresh, ...pooled].map(({ pool }) => pool.name))].map((name) => {
     const isOfIt = ({ pool }: MachinePool) => pool.name === name;
-    return proofOf(rack, name, { fresh: fresh.filter(isOfIt), pooled: pooled.filter(isOfIt), after });
+    return volumeTestForPool(rack, name, { fresh: fresh.filter(isOfIt), pooled: pooled.filter(isOfIt), after });
   });
-  return (await Promise.all(proofs)).flat();
+  return (await Promise.all(tests)).flat();
 }
 
-async function proofOf(
+async function volumeTestForPool(
   { cluster: { kube }, journal, options }: Rack,
   pool: string,
   { fresh, pooled, after }: Pools,
@@ -39,14 +39,14 @@ async function proofOf(
   const nodes = [
     ...new Set([...[...fresh, ...pooled].map(({ entry }) => entry.name), ...others.map(({ node }) => node)]),
   ];
-  if (fresh.length + after.length === 0 && areVolumesProven(journal, pool, nodes)) return [];
+  if (fresh.length + after.length === 0 && wasVolumeTested(journal, pool, nodes)) return [];
   if (volumeClass !== undefined && volumeClass.copies <= nodes.length)
-    return proveVolumes({
+    return volumeTestSteps({
       kube,
       pool,
       volumeClass,
       nodes,
-      after: [...after, ...fresh.map((one) => stepIdOf('pool', one))],
+      after: [...after, ...fresh.map((one) => poolStepId('pool', one))],
     });
   const why =
     volumeClass === undefined

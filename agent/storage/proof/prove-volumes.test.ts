@@ -6,9 +6,9 @@ import { seconds } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { areVolumesProven, proveVolumes } from './prove-volumes.ts';
+import { volumeTestSteps, wasVolumeTested } from './prove-volumes.ts';
 
-const volumeClass = { name: 'replicated', copies: 2, isSeenEverywhere: true, image: 'linstor' };
+const volumeClass = { name: 'replicated', copies: 2, allowsRemoteAccess: true, image: 'linstor' };
 
 /** A cluster whose pods finish immediately. The reader pod prints `read` applied to the written UID. */
 async function cluster(read = (uid: string) => uid) {
@@ -31,7 +31,7 @@ async function cluster(read = (uid: string) => uid) {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
   const kube: UseKube = (use) => use(client as KubeClient);
   const run = async (nodes: readonly string[], more = {}) => {
-    const plan = proveVolumes({ kube, pool: 'data', nodes, after: [], volumeClass: { ...volumeClass, ...more } });
+    const plan = volumeTestSteps({ kube, pool: 'data', nodes, after: [], volumeClass: { ...volumeClass, ...more } });
     const [pause, stop] = [new AbortController().signal, new AbortController().signal];
     const emit = () => undefined;
     const { failed } = await runPlan({ plan, journal, clock, emit, pollEvery: seconds(2), pause, stop });
@@ -40,22 +40,22 @@ async function cluster(read = (uid: string) => uid) {
   return { run, journal, places, objects };
 }
 
-describe('proveVolumes', () => {
+describe('volumeTestSteps', () => {
   it('writes on one node, reads on another, cleans up, and repeats only for new pools', async () => {
     const { run, journal, places, objects } = await cluster();
-    expect(areVolumesProven(journal, 'data', ['n1'])).toBe(false);
+    expect(wasVolumeTested(journal, 'data', ['n1'])).toBe(false);
     expect([await run(['n1', 'n2', 'n3']), places, objects.size]).toEqual(['works', ['n1', 'n2'], 0]);
-    expect([['n2'], ['n1', 'n4']].map((nodes) => areVolumesProven(journal, 'data', nodes))).toEqual([true, false]);
+    expect([['n2'], ['n1', 'n4']].map((nodes) => wasVolumeTested(journal, 'data', nodes))).toEqual([true, false]);
   });
 
   it('lets Kubernetes place the pods of a node-local volume', async () => {
     const { run, places } = await cluster();
-    expect([await run(['n1', 'n2'], { isSeenEverywhere: false }), places]).toEqual(['works', ['any', 'any']]);
+    expect([await run(['n1', 'n2'], { allowsRemoteAccess: false }), places]).toEqual(['works', ['any', 'any']]);
   });
 
   it('fails when another node reads different data', async () => {
     const { run, journal } = await cluster(() => 'an older state');
     expect(await run(['n1', 'n2'])).toBe('agent/volume-reads-other');
-    expect(areVolumesProven(journal, 'data', ['n1', 'n2'])).toBe(false);
+    expect(wasVolumeTested(journal, 'data', ['n1', 'n2'])).toBe(false);
   });
 });

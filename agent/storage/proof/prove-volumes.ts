@@ -6,19 +6,22 @@ import { forPool } from '../../../core/rack-spec/pools-of.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { volumeProvenStepId } from '../../../rack/memory/rack-memory.ts';
-import { claimOf, type ProofObject, proofIn, readerOn, writerOn } from './proof-objects.ts';
-import { whyNotBound } from './why-not-bound.ts';
+import { readerPod, testPvc, type VolumeTestObject, volumeTestObjects, writerPod } from './proof-objects.ts';
+import { explainPendingPvc } from './why-not-bound.ts';
 
-const readsOther = defineFault<{ written: string; read: string; claim: ProofObject }>('agent/volume-reads-other', {
-  kind: 'operator',
-  title: ({ written, read }) =>
-    `The test volume returned wrong data: wrote ${written}, but another node read ${read || 'nothing'}`,
-  state: ({ claim }) => `The volume was kept as PVC ${claim.namespace}/${claim.name}.`,
-  remedy: () =>
-    'Do not store data on volumes until the cause is known. Check rackwright storage status, then delete the PVC.',
-});
+const volumeReadMismatch = defineFault<{ written: string; read: string; claim: VolumeTestObject }>(
+  'agent/volume-reads-other',
+  {
+    kind: 'operator',
+    title: ({ written, read }) =>
+      `The test volume returned wrong data: wrote ${written}, but another node read ${read || 'nothing'}`,
+    state: ({ claim }) => `The volume was kept as PVC ${claim.namespace}/${claim.name}.`,
+    remedy: () =>
+      'Do not store data on volumes until the cause is known. Check rackwright storage status, then delete the PVC.',
+  },
+);
 
-export interface ProveVolumes {
+export interface VolumeTestOptions {
   readonly kube: UseKube;
   readonly pool: string;
   readonly volumeClass: VolumeClass;
@@ -29,12 +32,12 @@ export interface ProveVolumes {
 }
 
 /** Creates a test volume, writes it on one node, reads it on another node with the pool (if any), and deletes it. */
-export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVolumes): Plan {
-  const proof = proofIn(pool);
-  const { claim, writer, reader } = proof;
+export function volumeTestSteps({ kube, pool, volumeClass, nodes, after }: VolumeTestOptions): Plan {
+  const objects = volumeTestObjects(pool);
+  const { claim, writer, reader } = objects;
   const idOf = (id: string) => forPool(id, pool, '/');
   // A volume without remote access pins its pods to the node that LINSTOR chose, so no node is selected for it.
-  const [first, second = first] = volumeClass.isSeenEverywhere ? nodes : [];
+  const [first, second = first] = volumeClass.allowsRemoteAccess ? nodes : [];
   const step = (id: string, title: string, rest: Pick<Step, 'after' | 'check' | 'apply'>): Step => ({
     ...{ id: idOf(id), title, timeout: minutes(15) },
     ...rest,
@@ -45,8 +48,8 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
       check: (_past, signal) => kube((client) => checkPod(client, writer, claim, signal)),
       apply: (_found, signal) =>
         kube(async (client) => {
-          await client.apply(claimOf(proof, volumeClass), signal);
-          await anew(client, writerOn(proof, first, volumeClass), signal);
+          await client.apply(testPvc(objects, volumeClass), signal);
+          await recreatePod(client, writerPod(objects, first, volumeClass), signal);
         }),
     }),
     step('volume/read', `Read the test volume${placeOf(second)}`, {
@@ -57,10 +60,10 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
           if (verdict.kind !== 'done') return verdict;
           const written = (await find(client, writer, signal))?.metadata.uid ?? 'nothing';
           const read = (await client.readLog(reader.name, reader.namespace, signal)).trim();
-          if (read !== written) throw readsOther({ written, read, claim });
+          if (read !== written) throw volumeReadMismatch({ written, read, claim });
           return done;
         }),
-      apply: (_found, signal) => kube((client) => anew(client, readerOn(proof, second, volumeClass), signal)),
+      apply: (_found, signal) => kube((client) => recreatePod(client, readerPod(objects, second, volumeClass), signal)),
     }),
     step(volumeProvenStepId, 'Delete the test volume', {
       after: [idOf('volume/read')],
@@ -83,32 +86,32 @@ export function proveVolumes({ kube, pool, volumeClass, nodes, after }: ProveVol
 }
 
 /** Whether an earlier run tested a volume while all of these nodes had the pool. */
-export function areVolumesProven(journal: Pick<Journal, 'pastOf'>, pool: string, nodes: readonly string[]): boolean {
+export function wasVolumeTested(journal: Pick<Journal, 'pastOf'>, pool: string, nodes: readonly string[]): boolean {
   const { confirmed, uncertain, memory } = journal.pastOf(forPool(volumeProvenStepId, pool, '/'));
-  const proven = memory?.['pools']?.split(' ') ?? [];
-  return confirmed && !uncertain && nodes.every((node) => proven.includes(node));
+  const tested = memory?.['pools']?.split(' ') ?? [];
+  return confirmed && !uncertain && nodes.every((node) => tested.includes(node));
 }
 
 const placeOf = (node: string | undefined) => (node === undefined ? '' : ` on ${node}`);
 
-const find = (client: KubeClient, { apiVersion, kind, name, namespace }: ProofObject, signal: AbortSignal) =>
+const find = (client: KubeClient, { apiVersion, kind, name, namespace }: VolumeTestObject, signal: AbortSignal) =>
   client.get(apiVersion, kind, name, namespace, signal);
 
 async function checkPod(
   client: KubeClient,
-  which: ProofObject,
-  claim: ProofObject,
+  which: VolumeTestObject,
+  claim: VolumeTestObject,
   signal: AbortSignal,
 ): Promise<Verdict> {
   const pod = await find(client, which, signal);
   const phase = digText(pod, 'status', 'phase');
   if (phase === 'Succeeded') return done;
   if (pod === undefined || phase === 'Failed') return todo('not run yet');
-  return blocked((await whyNotBound(client, claim, signal)) ?? `pod ${which.name} is ${phase ?? 'Pending'}`);
+  return blocked((await explainPendingPvc(client, claim, signal)) ?? `pod ${which.name} is ${phase ?? 'Pending'}`);
 }
 
 /** Deletes and recreates a pod. A failed one, left by a drain for example, would block its replacement. */
-async function anew(client: KubeClient, pod: KubeObject, signal: AbortSignal): Promise<void> {
+async function recreatePod(client: KubeClient, pod: KubeObject, signal: AbortSignal): Promise<void> {
   await client.delete(pod.apiVersion, pod.kind, pod.metadata.name, pod.metadata.namespace, signal);
   await client.apply(pod, signal);
 }

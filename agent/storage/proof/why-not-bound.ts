@@ -1,10 +1,10 @@
 import { digText, type KubeClient } from '../../../cluster/index.ts';
-import type { ProofObject } from './proof-objects.ts';
+import type { VolumeTestObject } from './proof-objects.ts';
 
 /** Explains a Pending PVC by its latest event; `undefined` once it is Bound. */
-export async function whyNotBound(
+export async function explainPendingPvc(
   client: KubeClient,
-  claim: ProofObject,
+  claim: VolumeTestObject,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const { apiVersion, kind, name, namespace } = claim;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { drbdReading } from '../../../test/recorded/recorded-storage.ts';
-import { reasonsToKeep } from './give-up-pool.ts';
+import { poolRemovalBlockers } from './give-up-pool.ts';
 
 it.each([
   ['04', 'n3', true],
@@ -20,5 +20,5 @@ it.each([
     ...one,
     volumes: one.volumes.map((volume) => ({ ...volume, pool: 'data' })),
   }));
-  expect(reasonsToKeep({ ...reading, replicas }, { node, pool: 'data' }).length === 0).toBe(may);
+  expect(poolRemovalBlockers({ ...reading, replicas }, { node, pool: 'data' }).length === 0).toBe(may);
 });

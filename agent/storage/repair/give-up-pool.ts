@@ -1,33 +1,33 @@
-import { linstorOrders, type Replica, type StorageReading } from '../../../cluster/index.ts';
+import { linstorRequests, type Replica, type StorageReading } from '../../../cluster/index.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
-import { cutShowsWithin } from '../../disruption/volumes/judge-going-down.ts';
-import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
+import { disconnectDetectionTime } from '../../disruption/volumes/judge-going-down.ts';
+import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-troubles.ts';
 import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused } from './repair-faults.ts';
 
-export interface PoolPlace {
+export interface PoolRef {
   readonly node: string;
   readonly pool: string;
 }
 
-const copiesIn = ({ replicas }: StorageReading, { node, pool }: PoolPlace): readonly Replica[] =>
+const replicasInPool = ({ replicas }: StorageReading, { node, pool }: PoolRef): readonly Replica[] =>
   replicas.filter((one) => one.node === node && one.volumes.some((volume) => volume.pool === pool));
 
 /**
  * Lists why a pool cannot be removed. Each of its volumes must be healthy without this replica's data, and still
  * connected to it.
  */
-export const reasonsToKeep = (reading: StorageReading, place: PoolPlace): readonly string[] => [
-  ...nodeTroubles(place.node, reading.nodes),
-  ...copiesIn(reading, place).flatMap((copy) => {
-    const others = reading.replicas.filter((one) => one.resource === copy.resource && one !== copy);
+export const poolRemovalBlockers = (reading: StorageReading, place: PoolRef): readonly string[] => [
+  ...linstorNodeProblems(place.node, reading.nodes),
+  ...replicasInPool(reading, place).flatMap((replica) => {
+    const others = reading.replicas.filter((one) => one.resource === replica.resource && one !== replica);
     if (!others.some(({ isDiskless, hasDrbd }) => hasDrbd && !isDiskless))
-      return [`${copy.resource} has its only replica in this pool`];
+      return [`${replica.resource} has its only replica in this pool`];
     // Flags left by an interrupted removal must not block a retry.
-    const [trouble] = resourceTroubles([...others, { ...copy, isDiskless: true, flags: [] }], reading.nodes);
-    return trouble === undefined ? [] : [`${copy.resource}: ${trouble}`];
+    const [problem] = drbdResourceProblems([...others, { ...replica, isDiskless: true, flags: [] }], reading.nodes);
+    return problem === undefined ? [] : [`${replica.resource}: ${problem}`];
   }),
 ];
 
@@ -35,23 +35,23 @@ export const reasonsToKeep = (reading: StorageReading, place: PoolPlace): readon
  * Deletes the replicas in a pool and removes the pool from LINSTOR. Does not wipe its disks. Fault
  * `agent/repair-refused`.
  */
-export function giveUpPool(place: PoolPlace, shown: StorageReading, deps: RepairDeps): Plan {
+export function removePoolSteps(place: PoolRef, shown: StorageReading, deps: RepairDeps): Plan {
   const { node, pool } = place;
   const what = `pool ${pool} on ${node}`;
   const isThere = ({ pools }: StorageReading) => pools.some((one) => one.node === node && one.name === pool);
-  const reasons = isThere(shown) ? reasonsToKeep(shown, place) : ['LINSTOR has no such pool'];
+  const reasons = isThere(shown) ? poolRemovalBlockers(shown, place) : ['LINSTOR has no such pool'];
   if (reasons.length > 0) throw repairRefused({ what, reasons });
-  const drops = copiesIn(shown, place).map(({ resource }) =>
+  const drops = replicasInPool(shown, place).map(({ resource }) =>
     defineStep({
       id: `drop-copy/${node}/${resource}`,
       title: `Delete the replica of ${resource} on ${node}`,
       ...{ machine: node, after: [], timeout: minutes(20), turn: { of: 'drop-copy', limit: 5 } },
       check: async (_past, signal) =>
-        copiesIn(await deps.read(signal), place).some((one) => one.resource === resource)
+        replicasInPool(await deps.read(signal), place).some((one) => one.resource === resource)
           ? todo(`the replica is in ${what}`)
           : done,
-      gates: [wholeElsewhere(resource, place, deps)],
-      apply: (_found, signal) => deps.tell(linstorOrders.dropCopy(resource, node), signal),
+      gates: [otherReplicasHealthyGate(resource, place, deps)],
+      apply: (_found, signal) => deps.tell(linstorRequests.makeDiskless(resource, node), signal),
     }),
   );
   const forget = defineStep({
@@ -59,25 +59,25 @@ export function giveUpPool(place: PoolPlace, shown: StorageReading, deps: Repair
     title: `Remove ${what} from LINSTOR`,
     ...{ machine: node, after: drops.map(({ id }) => id), timeout: minutes(20) },
     check: async (_past, signal) => (isThere(await deps.read(signal)) ? todo('the pool is still registered') : done),
-    apply: (_found, signal) => deps.tell(linstorOrders.forgetPool(node, pool), signal),
+    apply: (_found, signal) => deps.tell(linstorRequests.deletePool(node, pool), signal),
   });
   return [...drops, forget];
 }
 
-const wholeElsewhere = (resource: string, place: PoolPlace, { read, clock }: RepairDeps): Gate => ({
+const otherReplicasHealthyGate = (resource: string, place: PoolRef, { read, clock }: RepairDeps): Gate => ({
   id: 'whole-elsewhere',
   title: 'The other replicas stay connected and UpToDate for 25 seconds',
   isFinal: true,
   async check(_found, signal) {
     const since = clock.monotonic();
     for (;;) {
-      const isLast = clock.monotonic() - since >= cutShowsWithin;
+      const isLast = clock.monotonic() - since >= disconnectDetectionTime;
       const all = await read(signal);
       const reading = { ...all, replicas: all.replicas.filter((one) => one.resource === resource) };
       const reasons =
-        copiesIn(reading, place).length === 0
+        replicasInPool(reading, place).length === 0
           ? ['LINSTOR no longer reports this replica']
-          : reasonsToKeep(reading, place);
+          : poolRemovalBlockers(reading, place);
       if (reasons.length > 0) return stop(repairRefused({ what: resource, reasons }));
       if (isLast) return pass;
       await clock.sleep(seconds(5), signal);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '../../../core/values/millis.ts';
-import { listenToDrbd, mendLink } from '../../../node-agent/links/mend-link.ts';
-import type { NodeWorld } from '../../../node-agent/node-world.ts';
+import { readDrbdState, reconnectDrbd } from '../../../node-agent/links/mend-link.ts';
+import type { NodeHost } from '../../../node-agent/node-world.ts';
 import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
@@ -16,7 +16,7 @@ const past = { uncertain: false, confirmed: false };
 function nodesIn(situation: string, change = (_node: string, said: string) => said) {
   const now = { situation };
   const ran: string[] = [];
-  const worldOf = (node: string): NodeWorld => ({
+  const worldOf = (node: string): NodeHost => ({
     ...nodePrograms([]),
     async run(program, args) {
       if (program === 'nsenter') ran.push(`${node}: ${args.slice(args.indexOf('drbdadm') + 1).join(' ')}`);
@@ -27,7 +27,7 @@ function nodesIn(situation: string, change = (_node: string, said: string) => sa
     clock: new VirtualClock(),
     read: async () => drbdReading(now.situation),
     tell: () => Promise.reject(new Error('LINSTOR must not be called')),
-    agent: { listen: (node) => listenToDrbd(worldOf(node)), link: (node, link) => mendLink(worldOf(node), link) },
+    agent: { listen: (node) => readDrbdState(worldOf(node)), link: (node, link) => reconnectDrbd(worldOf(node), link) },
   };
   const reading = drbdReading(situation);
   const resource = reading.replicas[0]?.resource ?? '';

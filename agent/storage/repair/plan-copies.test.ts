@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { type KubeClient, linstorOrders, readWishedCopies, type StorageReading } from '../../../cluster/index.ts';
+import { type KubeClient, linstorRequests, readDesiredReplicas, type StorageReading } from '../../../cluster/index.ts';
 import { linstorReading } from '../../../test/recorded/recorded-storage.ts';
-import { planCopies } from './plan-copies.ts';
+import { planReplicas } from './plan-copies.ts';
 
 const whole = linstorReading('view-resources-2-plus-tiebreaker');
 const plan = (reading: Partial<StorageReading>, hasRules = false) =>
-  planCopies({ ...whole, ...reading }, new Map(['vol1', 'vol2'].map((name) => [name, { count: 3, hasRules }])));
+  planReplicas({ ...whole, ...reading }, new Map(['vol1', 'vol2'].map((name) => [name, { count: 3, hasRules }])));
 
 it('converts a tie-breaker to a diskful replica, or adds a replica if there is none', () => {
-  expect(plan({}).orders).toMatchObject([{ order: linstorOrders.fillPart('vol1', 'n3', 'data') }]);
+  expect(plan({}).orders).toMatchObject([{ order: linstorRequests.fillPart('vol1', 'n3', 'data') }]);
   expect(plan({ replicas: whole.replicas.slice(0, 2) }).orders).toMatchObject([
-    { order: linstorOrders.addCopy('vol1', 'n3', 'data') },
+    { order: linstorRequests.addCopy('vol1', 'n3', 'data') },
   ]);
 });
 
@@ -52,11 +52,11 @@ it.each([
       { name: 'sc', select_filter: { place_count: 3, replicas_on_different: [zone], replicas_on_same: same } },
     ],
   };
-  const wished = await readWishedCopies({
+  const wished = await readDesiredReplicas({
     list: async () => [{ metadata: { name: 'linstor-controller' } }],
     askService: async ({ path }: { path: string }) => answers[path],
   } as unknown as KubeClient);
   const pools = whole.pools.map((pool) => ({ ...pool, freeBytes: 2 * 10 ** 9 }));
-  const { orders } = planCopies({ ...whole, pools, replicas: whole.replicas.slice(0, 1) }, wished);
+  const { orders } = planReplicas({ ...whole, pools, replicas: whole.replicas.slice(0, 1) }, wished);
   expect(orders.map(({ node }) => node)).toEqual(nodes);
 });

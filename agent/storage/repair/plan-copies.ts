@@ -1,20 +1,20 @@
 import {
-  type LinstorOrder,
-  linstorOrders,
+  type DesiredReplicas,
+  type LinstorRequest,
+  linstorRequests,
   type Replica,
   type StoragePool,
   type StorageReading,
-  type WishedCopies,
 } from '../../../cluster/index.ts';
-import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
-import { poolTroubles } from '../storage-report.ts';
+import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-troubles.ts';
+import { poolProblems } from '../storage-report.ts';
 
 /** A LINSTOR request that gives a node a diskful replica without losing data. */
-export interface CopyOrder {
+export interface ReplicaChange {
   readonly resource: string;
   readonly node: string;
   readonly title: string;
-  readonly order: LinstorOrder;
+  readonly order: LinstorRequest;
 }
 
 /** A resource that cannot get all the replicas it lacks. */
@@ -24,7 +24,7 @@ export interface UnplacedReplicas {
 }
 
 /** A pool needs this multiple of a new replica's size in free space. */
-const margin = 1.15;
+const freeSpaceFactor = 1.15;
 
 /** Whether DRBD has detached the replica's disk after an I/O error. */
 export const isDetached = ({ isDiskless, volumes }: Replica): boolean =>
@@ -34,51 +34,55 @@ export const isDetached = ({ isDiskless, volumes }: Replica): boolean =>
  * Plans to reattach detached replicas whose pool is healthy, and to add the missing replicas of healthy volumes in the
  * pools with the most free space. `short` describes the volumes for which no placement was found.
  */
-export function planCopies(
+export function planReplicas(
   { nodes, pools, replicas }: StorageReading,
-  wished: ReadonlyMap<string, WishedCopies>,
-): { readonly orders: readonly CopyOrder[]; readonly short: readonly UnplacedReplicas[] } {
-  const well = pools.filter((pool) => poolTroubles(pool).length + nodeTroubles(pool.node, nodes).length === 0);
-  const orders: CopyOrder[] = replicas
+  desired: ReadonlyMap<string, DesiredReplicas>,
+): { readonly orders: readonly ReplicaChange[]; readonly short: readonly UnplacedReplicas[] } {
+  const healthyPools = pools.filter(
+    (pool) => poolProblems(pool).length + linstorNodeProblems(pool.node, nodes).length === 0,
+  );
+  const orders: ReplicaChange[] = replicas
     .filter(
-      (copy) => isDetached(copy) && well.some(({ node, name }) => node === copy.node && name === copy.volumes[0]?.pool),
+      (replica) =>
+        isDetached(replica) &&
+        healthyPools.some(({ node, name }) => node === replica.node && name === replica.volumes[0]?.pool),
     )
     .map(({ resource, node }) => ({
       resource,
       node,
       title: `Reattach the disk of ${resource} on ${node}`,
-      order: linstorOrders.attachCopy(resource, node),
+      order: linstorRequests.reattachReplica(resource, node),
     }));
   const short: UnplacedReplicas[] = [];
-  const promised = new Map<StoragePool, number>();
-  const freeOf = (pool: StoragePool) => (pool.freeBytes ?? 0) - (promised.get(pool) ?? 0);
+  const reservedBytes = new Map<StoragePool, number>();
+  const freeOf = (pool: StoragePool) => (pool.freeBytes ?? 0) - (reservedBytes.get(pool) ?? 0);
   for (const [resource, parts] of Map.groupBy(replicas, (one) => one.resource)) {
-    const copies = parts.filter(({ isDiskless }) => !isDiskless);
-    const { count = 0, hasRules = false, zones } = wished.get(resource) ?? {};
-    const [model] = copies;
-    const lacking = count - copies.length;
-    if (model?.hasDrbd !== true || lacking <= 0 || resourceTroubles(parts, nodes).length > 0) continue;
+    const diskful = parts.filter(({ isDiskless }) => !isDiskless);
+    const { count = 0, hasRules = false, zones } = desired.get(resource) ?? {};
+    const [model] = diskful;
+    const missing = count - diskful.length;
+    if (model?.hasDrbd !== true || missing <= 0 || drbdResourceProblems(parts, nodes).length > 0) continue;
     const bytes = model.volumes.reduce((sum, { allocatedBytes = Infinity }) => sum + allocatedBytes, 0);
-    const places = well
-      .filter(({ name, node }) => name === model.volumes[0]?.pool && copies.every((one) => one.node !== node))
-      .filter((pool) => !hasRules && freeOf(pool) >= bytes * margin)
+    const places = healthyPools
+      .filter(({ name, node }) => name === model.volumes[0]?.pool && diskful.every((one) => one.node !== node))
+      .filter((pool) => !hasRules && freeOf(pool) >= bytes * freeSpaceFactor)
       .toSorted((one, other) => freeOf(other) - freeOf(one))
-      .filter((pool, at, all) => isApart(pool, [...copies, ...all.slice(0, at)], zones))
-      .slice(0, lacking);
-    if (places.length < lacking)
+      .filter((pool, at, all) => isInOtherFailureDomain(pool, [...diskful, ...all.slice(0, at)], zones))
+      .slice(0, missing);
+    if (places.length < missing)
       short.push({
         resource,
-        reason: `${resource} has ${copies.length} of ${count} replicas, and ${hasRules ? 'placement rules that only LINSTOR can evaluate' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have enough free space`}`,
+        reason: `${resource} has ${diskful.length} of ${count} replicas, and ${hasRules ? 'placement rules that only LINSTOR can evaluate' : `too few pools${zones === undefined ? '' : ' in other failure domains'} have enough free space`}`,
       });
     for (const pool of places) {
       const { node, name } = pool;
-      promised.set(pool, (promised.get(pool) ?? 0) + bytes);
+      reservedBytes.set(pool, (reservedBytes.get(pool) ?? 0) + bytes);
       const how = parts.some((part) => part.node === node) ? 'fillPart' : 'addCopy';
       orders.push({
         resource,
         node,
         title: `Add a replica of ${resource} on ${node}`,
-        order: linstorOrders[how](resource, node, name),
+        order: linstorRequests[how](resource, node, name),
       });
     }
   }
@@ -86,9 +90,9 @@ export function planCopies(
 }
 
 /** Whether this pool is in a different failure domain from all `others`. Always true if the volume has no such rule. */
-export const isApart = (
+export const isInOtherFailureDomain = (
   { node }: StoragePool,
   others: readonly Pick<Replica, 'node'>[],
-  zones: WishedCopies['zones'],
+  zones: DesiredReplicas['zones'],
 ): boolean =>
   zones === undefined || (zones.has(node) && others.every((other) => zones.get(other.node) !== zones.get(node)));

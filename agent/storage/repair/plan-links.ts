@@ -1,18 +1,18 @@
-import type { DrbdEnd } from '../../../core/node-agent/drbd-ends.ts';
-import { judgeLink } from '../../../core/node-agent/judge-link.ts';
-import type { Link } from '../../../core/node-agent/protocol.ts';
+import type { DrbdResourceState } from '../../../core/node-agent/drbd-ends.ts';
+import { validateLinkCommand } from '../../../core/node-agent/judge-link.ts';
+import type { LinkCommand } from '../../../core/node-agent/protocol.ts';
 
 /** The DRBD state of one resource, by node name. A node that did not report it is absent. */
-export type Ends = ReadonlyMap<string, DrbdEnd>;
+export type DrbdStateByNode = ReadonlyMap<string, DrbdResourceState>;
 
-export interface LinkPlan {
+export interface ConnectionPlan {
   /** The commands, in order. None may run unless `reasons` is empty. */
-  readonly orders: readonly { readonly node: string; readonly link: Link }[];
+  readonly orders: readonly { readonly node: string; readonly link: LinkCommand }[];
   readonly reasons: readonly string[];
 }
 
 /** Plans a reconnect from each StandAlone end. DRBD itself refuses the connection if both sides have written. */
-export const planConnect = (ends: Ends): LinkPlan => ({
+export const planConnect = (ends: DrbdStateByNode): ConnectionPlan => ({
   reasons: [],
   orders: [...ends].flatMap(([node, { resource, peers: all }]) => {
     const peers = all.filter(({ connection }) => connection === 'StandAlone').map(({ name }) => name);
@@ -23,20 +23,20 @@ export const planConnect = (ends: Ends): LinkPlan => ({
 /**
  * Plans to discard one replica's changes. All other replicas must be reachable, UpToDate and connected to each other.
  */
-export function planDiscard(ends: Ends, victim: string): LinkPlan {
+export function planDiscard(ends: DrbdStateByNode, victim: string): ConnectionPlan {
   const end = ends.get(victim);
   if (end === undefined || end.isClient) return { orders: [], reasons: [`${victim} reports no diskful replica`] };
   const peers = end.peers
     .filter(({ name, isClient }) => !(ends.get(name)?.isClient ?? isClient))
     .map(({ name }) => name);
-  const link: Link = { resource: end.resource, peers, how: 'discard' };
+  const link: LinkCommand = { resource: end.resource, peers, how: 'discard' };
   const reasons = [
     ...(peers.length === 0 ? ['there is no other replica'] : []),
-    ...judgeLink(end, link).map((reason) => `on ${victim} ${reason}`),
+    ...validateLinkCommand(end, link).map((reason) => `on ${victim} ${reason}`),
     ...peers
       .filter((name) => ends.get(name)?.isUpToDate !== true)
       .map((name) => `${name} does not report its replica as UpToDate`),
-    ...cutLinks(ends, peers),
+    ...describeLostConnections(ends, peers),
   ];
   return { reasons, orders: [{ node: victim, link }, ...planConnect(ends).orders] };
 }
@@ -45,20 +45,23 @@ export function planDiscard(ends: Ends, victim: string): LinkPlan {
  * Plans to disconnect a syncing replica from its source and reconnect it. All other connections must be up, or the
  * source could lose quorum.
  */
-export function planRestart(ends: Ends, node: string): LinkPlan {
+export function planRestart(ends: DrbdStateByNode, node: string): ConnectionPlan {
   const end = ends.get(node);
   const peers = end?.peers.filter(({ isSource }) => isSource).map(({ name }) => name) ?? [];
   if (end === undefined || peers.length === 0) return { orders: [], reasons: [] };
-  const link: Link = { resource: end.resource, peers, how: 'restart' };
+  const link: LinkCommand = { resource: end.resource, peers, how: 'restart' };
   const all = [node, ...end.peers.map(({ name }) => name)];
   return {
     orders: [{ node, link }],
-    reasons: [...judgeLink(end, link).map((reason) => `on ${node} ${reason}`), ...cutLinks(ends, all)],
+    reasons: [
+      ...validateLinkCommand(end, link).map((reason) => `on ${node} ${reason}`),
+      ...describeLostConnections(ends, all),
+    ],
   };
 }
 
 /** Describes each connection among these nodes that is not Connected. */
-export const cutLinks = (ends: Ends, among: readonly string[]): readonly string[] =>
+export const describeLostConnections = (ends: DrbdStateByNode, among: readonly string[]): readonly string[] =>
   among.flatMap(
     (node) =>
       ends
@@ -70,7 +73,7 @@ export const cutLinks = (ends: Ends, among: readonly string[]): readonly string[
   );
 
 /** Describes each diskful replica, so that an operator can choose which one to discard. */
-export const describeSides = (ends: Ends): readonly string[] =>
+export const describeSides = (ends: DrbdStateByNode): readonly string[] =>
   [...ends]
     .filter(([, { isClient }]) => !isClient)
     .map(

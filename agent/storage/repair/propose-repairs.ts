@@ -1,13 +1,13 @@
-import type { StorageReading, WishedCopies } from '../../../cluster/index.ts';
+import type { DesiredReplicas, StorageReading } from '../../../cluster/index.ts';
 import { blocked, done, type Plan, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { nodeTroubles, resourceTroubles } from '../../disruption/volumes/resource-troubles.ts';
+import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-troubles.ts';
 import { storageReport } from '../storage-report.ts';
-import { awaitWhole } from './await-whole.ts';
-import { hearEnds } from './hear-ends.ts';
-import { joinCopies, moveResync, type Volume } from './link-steps.ts';
-import { type CopyOrder, isDetached, planCopies } from './plan-copies.ts';
-import { describeSides, type Ends, planConnect, planDiscard } from './plan-links.ts';
+import { waitForHealthyVolume } from './await-whole.ts';
+import { queryDrbdState } from './hear-ends.ts';
+import { reconnectReplicasStep, restartStalledResyncStep, type Volume } from './link-steps.ts';
+import { isDetached, planReplicas, type ReplicaChange } from './plan-copies.ts';
+import { type DrbdStateByNode, describeSides, planConnect, planDiscard } from './plan-links.ts';
 import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused } from './repair-faults.ts';
 
@@ -17,35 +17,35 @@ export interface Repairs {
   readonly left: readonly string[];
 }
 
-/** Plans every repair that loses no data. Read-only. Throws the faults of `NodeAgent`. */
+/** Plans every repair that loses no data. Read-only. Throws the faults of `NodeAgentClient`. */
 export async function proposeRepairs(
   reading: StorageReading,
-  wished: ReadonlyMap<string, WishedCopies>,
+  desired: ReadonlyMap<string, DesiredReplicas>,
   deps: RepairDeps,
   signal: AbortSignal,
 ): Promise<Repairs> {
   const all = Map.groupBy(reading.replicas, ({ resource }) => resource);
-  const troubled = [...all]
-    .filter(([, parts]) => resourceTroubles(parts, reading.nodes).length > 0)
+  const unhealthy = [...all]
+    .filter(([, parts]) => drbdResourceProblems(parts, reading.nodes).length > 0)
     .map(([resource]) => volumeOf(reading, resource));
-  const endsOf = await hearEnds(
+  const endsOf = await queryDrbdState(
     deps,
-    troubled.flatMap(({ nodes }) => nodes),
+    unhealthy.flatMap(({ nodes }) => nodes),
     signal,
   );
-  const { orders, short } = planCopies(reading, wished);
-  const mended = new Map<string, Plan>();
+  const { orders, short } = planReplicas(reading, desired);
+  const stepsByVolume = new Map<string, Plan>();
   for (const resource of all.keys()) {
     const steps = [
-      ...troubled
+      ...unhealthy
         .filter((one) => one.resource === resource)
-        .flatMap((volume) => linkSteps(volume, endsOf(resource), deps)),
-      ...orders.filter((one) => one.resource === resource).map((order) => copyStep(order, deps)),
+        .flatMap((volume) => connectionSteps(volume, endsOf(resource), deps)),
+      ...orders.filter((one) => one.resource === resource).map((order) => addReplicaStep(order, deps)),
     ].map((step, at, own) => ({ ...step, after: own.slice(0, at).map(({ id }) => id) }));
     if (steps.length > 0)
-      mended.set(resource, [
+      stepsByVolume.set(resource, [
         ...steps,
-        awaitWhole(
+        waitForHealthyVolume(
           resource,
           deps,
           steps.map(({ id }) => id),
@@ -53,11 +53,14 @@ export async function proposeRepairs(
       ]);
   }
   const left = storageReport(reading)
-    .filter(({ kind, name }) => kind !== 'volume' || !mended.has(name))
+    .filter(({ kind, name }) => kind !== 'volume' || !stepsByVolume.has(name))
     .flatMap(({ kind, name, node, troubles }) =>
       troubles.slice(0, 1).map((why) => `${kind} ${name}${kind === 'pool' ? ` on ${node}` : ''}: ${why}`),
     );
-  return { plan: [...mended.values()].flat(), left: [...new Set([...left, ...short.map(({ reason }) => reason)])] };
+  return {
+    plan: [...stepsByVolume.values()].flat(),
+    left: [...new Set([...left, ...short.map(({ reason }) => reason)])],
+  };
 }
 
 /** Plans to resolve a split brain by discarding the changes on `victim`. Read-only. Fault `agent/repair-refused`. */
@@ -68,32 +71,32 @@ export async function proposeDiscard(
   signal: AbortSignal,
 ): Promise<Plan> {
   const volume = volumeOf(reading, resource);
-  const ends = (await hearEnds(deps, volume.nodes, signal))(resource);
+  const ends = (await queryDrbdState(deps, volume.nodes, signal))(resource);
   const { reasons } = planDiscard(ends, victim);
   if (reasons.length > 0) throw repairRefused({ what: resource, reasons });
-  const step = joinCopies(volume, deps, victim);
+  const step = reconnectReplicasStep(volume, deps, victim);
   return [
     { ...step, title: `${step.title} (${describeSides(ends).join('; ')})` },
-    awaitWhole(resource, deps, [step.id]),
+    waitForHealthyVolume(resource, deps, [step.id]),
   ];
 }
 
 const volumeOf = ({ nodes, replicas }: StorageReading, resource: string): Volume => ({
   resource,
   nodes: replicas
-    .filter((one) => one.resource === resource && nodeTroubles(one.node, nodes).length === 0)
+    .filter((one) => one.resource === resource && linstorNodeProblems(one.node, nodes).length === 0)
     .map(({ node }) => node),
 });
 
-function linkSteps(volume: Volume, ends: Ends, deps: RepairDeps): Plan {
-  if (planConnect(ends).orders.length > 0) return [joinCopies(volume, deps)];
+function connectionSteps(volume: Volume, ends: DrbdStateByNode, deps: RepairDeps): Plan {
+  if (planConnect(ends).orders.length > 0) return [reconnectReplicasStep(volume, deps)];
   return [...ends]
     .filter(([, { peers }]) => peers.some(({ isSource }) => isSource))
-    .map(([node]) => moveResync(volume, deps, node));
+    .map(([node]) => restartStalledResyncStep(volume, deps, node));
 }
 
-/** Gives a node a diskful replica. `awaitWhole` waits for the resync. */
-export function copyStep({ resource, node, title, order }: CopyOrder, { read, tell }: RepairDeps): Step {
+/** Gives a node a diskful replica. `waitForHealthyVolume` waits for the resync. */
+export function addReplicaStep({ resource, node, title, order }: ReplicaChange, { read, tell }: RepairDeps): Step {
   // Only one attempt, so that a disk that fails again is not reattached in a loop.
   let wasTried = false;
   return {

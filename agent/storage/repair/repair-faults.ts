@@ -18,7 +18,7 @@ export const splitBrain = defineFault<{ resource: string; sides: readonly string
     `Decide which machine's writes to discard (docs/runbooks/split-brain.md), then run: rackwright storage repair --discard MACHINE/${resource}`,
 });
 
-export const notMended = defineFault<{ troubles: readonly string[] }>('agent/storage-not-mended', {
+export const storageNotRepaired = defineFault<{ troubles: readonly string[] }>('agent/storage-not-mended', {
   kind: 'operator',
   exitCode: 3,
   title: ({ troubles }) => `Storage is still unhealthy: ${troubles.join('; ')}`,

@@ -1,16 +1,16 @@
-import { readWishedCopies } from '../../../cluster/index.ts';
+import { readDesiredReplicas } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { giveUpPool } from './give-up-pool.ts';
+import { removePoolSteps } from './give-up-pool.ts';
 import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
 import { repairDeps } from './repair-deps.ts';
-import { notMended } from './repair-faults.ts';
+import { storageNotRepaired } from './repair-faults.ts';
 
 export interface StorageRepair {
   readonly approval: Approval;
@@ -37,7 +37,7 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
     const reading = await deps.read(stop);
     if (giveUp !== undefined) {
       const [node, pool] = giveUp;
-      const plan = giveUpPool({ node, pool }, reading, deps);
+      const plan = removePoolSteps({ node, pool }, reading, deps);
       return offer(rack, approval, {
         plan,
         losing: [node],
@@ -50,7 +50,7 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
       const plan = await proposeDiscard(reading, { resource, victim }, deps, stop);
       return offer(rack, approval, { plan, losing: [victim], done: `all replicas of ${resource} are in sync again` });
     }
-    const wished = await rack.cluster.kube((client) => readWishedCopies(client, stop));
+    const wished = await rack.cluster.kube((client) => readDesiredReplicas(client, stop));
     const { plan, left } = await proposeRepairs(reading, wished, deps, stop);
     for (const trouble of left) emit({ type: 'plan.doubted', reason: `Not repaired by this plan: ${trouble}.` });
     const outcome = await offer(rack, approval, {
@@ -58,7 +58,7 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
       losing: [],
       done: 'the volumes in the plan are healthy again',
     });
-    if (left.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw notMended({ troubles: left });
+    if (left.length > 0 && (outcome.kind === 'done' || plan.length === 0)) throw storageNotRepaired({ troubles: left });
     return outcome;
   },
 });
@@ -80,6 +80,6 @@ async function offer(rack: OpenRack, approval: Approval, { plan, losing, ...end 
     { spec: { ...spec, machines }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     plan,
   );
-  const ask = () => askApproval(view, losing, approval, 'discards volume data on');
+  const ask = () => requestApproval(view, losing, approval, 'discards volume data on');
   return runProposal(rack, { ...end, view, ask, assumed: 'flags', plan: () => plan });
 }

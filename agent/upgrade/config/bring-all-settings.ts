@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { ensureNoRotation } from '../../../rack/memory/sealed/ca-rotation.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
 import type { OpenRack, RackOptions } from '../../../rack/run/open-rack.ts';
@@ -13,19 +13,19 @@ import type { RackJob } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewGates } from '../../../rack/run/view-gates.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { announceOutage } from '../talos/announce-outage.ts';
+import { warnOfOutage } from '../talos/announce-outage.ts';
 import { etcdLeader } from '../talos/etcd-leader.ts';
 import { upgradeOrder } from '../talos/upgrade-order.ts';
-import type { SettingsPolicy } from '../upgrade-policy.ts';
-import { irrevocableIn } from './irrevocable.ts';
-import { refusalOf } from './judge-settings.ts';
-import { lookAtSettings, type SettingsLook, settingsIn } from './look-at-settings.ts';
-import { broughtTo, rememberSettings } from './remember-settings.ts';
-import { needsBoot, settingsOrder, settingsPlan } from './settings-plan.ts';
-import { type SettingsDeps, settingsDeps } from './settings-site.ts';
-import { settingsWays } from './settings-ways.ts';
+import type { ConfigPolicy } from '../upgrade-policy.ts';
+import { irreversibleEffects } from './irrevocable.ts';
+import { validateChanges } from './judge-settings.ts';
+import { type ConfigState, configDifferences, inspectConfig } from './look-at-settings.ts';
+import { appliedPaths, recordApplied } from './remember-settings.ts';
+import { configPlan, configRolloutOrder, needsReboot } from './settings-plan.ts';
+import { type ConfigDeps, configDeps } from './settings-site.ts';
+import { configTargets } from './settings-ways.ts';
 
-export interface SettingsOptions extends RackOptions, SettingsPolicy {
+export interface ConfigRolloutOptions extends RackOptions, ConfigPolicy {
   /** Machine names from the rack file. Empty means all machines. */
   readonly only: readonly string[];
   readonly approval: Approval;
@@ -35,61 +35,61 @@ export interface SettingsOptions extends RackOptions, SettingsPolicy {
 /**
  * Applies the rack file's machine config to running machines. Talos and Kubernetes versions are upgraded separately.
  */
-export const bringAllSettings = (options: SettingsOptions): RackJob =>
+export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
   operate({
     async steps(rack) {
       const { spec } = options.rackFile;
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
       await ensureNoRotation(rack.secrets);
-      const ways = spec.machines.map((entry) => ({ entry, differences: [], isCordoned: true }));
-      return settingsPlan(ways, await settingsDeps(rack), options);
+      const targets = spec.machines.map((entry) => ({ entry, differences: [], isCordoned: true }));
+      return configPlan(targets, await configDeps(rack), options);
     },
     async propose(rack) {
       const { only, approval } = options;
-      const deps = await settingsDeps(rack);
+      const deps = await configDeps(rack);
       const machines = machinesToChange(rack, only);
-      const asked = settingsOrder(upgradeOrder(machines, { leader: await etcdLeader(rack) }), options.pace.canary);
-      const looks = new Map<string, SettingsLook>();
-      const early = outcomeOf(await rack.execute(lookPlan(deps, asked, { looks, timeout: options.answerTimeout })));
+      const asked = configRolloutOrder(upgradeOrder(machines, { leader: await etcdLeader(rack) }), options.pace.canary);
+      const looks = new Map<string, ConfigState>();
+      const early = outcomeOf(await rack.execute(inspectPlan(deps, asked, { looks, timeout: options.answerTimeout })));
       if (early !== undefined) return { early };
-      const ways = await settingsWays(rack, asked, looks);
+      const targets = await configTargets(rack, asked, looks);
       const isAllMachines = only.length === 0 && rack.orders.standing().locked.size === 0;
-      const remember = rememberSettings(rack, broughtTo(machines, { isAllMachines }));
-      const steps = settingsPlan(ways, deps, options);
+      const remember = recordApplied(rack, appliedPaths(machines, { isAllMachines }));
+      const steps = configPlan(targets, deps, options);
       const plan = [...steps, { ...remember, after: steps.slice(-1).map(({ id }) => id) }];
       // Nothing to change, so there is no prompt; only record that the machines match the rack file.
-      if (ways.length === 0 && !options.readOnly) await rack.execute([remember]);
-      const view = await viewSettings(rack, { asked, looks, plan: ways.length === 0 ? [] : plan });
+      if (targets.length === 0 && !options.readOnly) await rack.execute([remember]);
+      const view = await viewConfigPlan(rack, { asked, looks, plan: targets.length === 0 ? [] : plan });
       return {
         view: await viewGates(rack, plan, view),
         ensureReady: async () => {
-          const booting = ways.filter(({ differences }) => needsBoot(differences)).map(({ entry }) => entry);
-          announceOutage(rack, booting, options);
-          for (const { entry, differences } of ways) {
-            const refusal = refusalOf(entry.name, differences, options);
+          const booting = targets.filter(({ differences }) => needsReboot(differences)).map(({ entry }) => entry);
+          warnOfOutage(rack, booting, options);
+          for (const { entry, differences } of targets) {
+            const refusal = validateChanges(entry.name, differences, options);
             if (refusal !== undefined) throw refusal;
-            const left = irrevocableIn(settingsIn(differences));
-            if (left.length > 0)
+            const irreversible = irreversibleEffects(configDifferences(differences));
+            if (irreversible.length > 0)
               options.emit({
                 type: 'plan.doubted',
-                reason: `Talos cannot revert these changes automatically on ${entry.name}: ${left.join('; ')}.`,
+                reason: `Talos cannot revert these changes automatically on ${entry.name}: ${irreversible.join('; ')}.`,
               });
           }
           return undefined;
         },
-        ask: () => askApproval(view, [], approval),
+        ask: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `machine config applied to ${ways.map(({ entry }) => entry.name).join(', ')}`,
+        done: `machine config applied to ${targets.map(({ entry }) => entry.name).join(', ')}`,
       };
     },
   });
 
 /** Steps that read each machine's config into `looks`. */
-const lookPlan = (
-  deps: SettingsDeps,
+const inspectPlan = (
+  deps: ConfigDeps,
   machines: readonly MachineSpec[],
-  { looks, timeout }: { readonly looks: Map<string, SettingsLook>; readonly timeout: Millis },
+  { looks, timeout }: { readonly looks: Map<string, ConfigState>; readonly timeout: Millis },
 ): Plan =>
   machines.map((entry) => ({
     id: `answer/${entry.name}`,
@@ -98,26 +98,26 @@ const lookPlan = (
     after: [],
     timeout,
     async check(_past, signal) {
-      const look = await lookAtSettings(entry, deps, signal);
-      if (typeof look === 'string') return blocked(look);
-      looks.set(entry.name, look);
+      const state = await inspectConfig(entry, deps, signal);
+      if (typeof state === 'string') return blocked(state);
+      looks.set(entry.name, state);
       return done;
     },
   }));
 
-async function viewSettings(
+async function viewConfigPlan(
   { options, watch }: OpenRack,
   {
     asked,
     looks,
     plan,
-  }: { readonly asked: readonly MachineSpec[]; readonly looks: ReadonlyMap<string, SettingsLook>; readonly plan: Plan },
+  }: { readonly asked: readonly MachineSpec[]; readonly looks: ReadonlyMap<string, ConfigState>; readonly plan: Plan },
 ): Promise<PlanView> {
   const spec = { ...options.rackFile.spec, machines: asked };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
   const withChanges = (machine: PlannedMachine): PlannedMachine => ({
     ...machine,
-    changes: settingsIn(looks.get(machine.name)?.differences ?? []).map(({ what, runs, wanted }) => ({
+    changes: configDifferences(looks.get(machine.name)?.differences ?? []).map(({ what, runs, wanted }) => ({
       document: 'main',
       path: what,
       ...(runs === undefined ? {} : { before: runs }),

@@ -7,8 +7,8 @@ import { trueRandom as random } from '../../../talos/testing/true-random.ts';
 import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { bringSettings } from './bring-settings.ts';
-import type { SettingsDeps } from './settings-site.ts';
+import { applyMachineConfig } from './bring-settings.ts';
+import type { ConfigDeps } from './settings-site.ts';
 
 const [entry] = healthySpec.machines;
 const configOf = (spec = healthySpec) =>
@@ -44,18 +44,18 @@ function machineWith({ active = configOf(), kept = undefined as string | undefin
     random,
     clock: new VirtualClock(),
     memory: { sentConfig: () => undefined },
-    keepConfig: async () => void sent.push('remembered'),
+    recordConfig: async () => void sent.push('remembered'),
     find: async () =>
       observationOf(1, { mode: 'configured', stage: 'running', addresses: [{ link: 'eno1', cidr: '10.0.0.11/24' }] }),
     async reach({ via = [] }: { via?: readonly object[] }, use: (one: TalosClient) => Promise<unknown>) {
       if (isLost || (isLostTo === 'peers' && via.length > 0)) throw unreachable();
       return use(client);
     },
-  } as unknown as SettingsDeps;
-  return { sent, step: bringSettings(entry!, deps, { after: [], gates: [] }) };
+  } as unknown as ConfigDeps;
+  return { sent, step: applyMachineConfig(entry!, deps, { after: [], gates: [] }) };
 }
 
-describe('bringSettings', () => {
+describe('applyMachineConfig', () => {
   it('applies a config in try mode first, and is done once it is persisted', async () => {
     const { sent, step } = machineWith({});
     await applyStep(step);

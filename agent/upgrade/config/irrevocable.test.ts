@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Difference } from '../../status/drift/difference.ts';
-import { irrevocableIn } from './irrevocable.ts';
+import { irreversibleEffects } from './irrevocable.ts';
 
 const change = (what: string, takes: Difference['takes'] = 'apply'): Difference => ({ part: 'config', what, takes });
 
@@ -11,5 +11,5 @@ it.each([
   [change('machine.files[0].path', 'reboot'), ['written files', 'changes that need a reboot (machine.files[0].path)']],
   [change('cluster.inlineManifests[0].name'), ['created Kubernetes objects']],
 ])('lists what Talos would not revert: %o', (difference, says) => {
-  expect(irrevocableIn([difference])).toEqual(says);
+  expect(irreversibleEffects([difference])).toEqual(says);
 });

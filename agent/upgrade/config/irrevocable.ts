@@ -1,7 +1,7 @@
 import type { Difference } from '../../status/drift/difference.ts';
 
 /** The effects that remain after a machine config is reverted, by the config paths that cause them. */
-const staying: readonly { readonly what: RegExp; readonly says: string }[] = [
+const lastingEffects: readonly { readonly what: RegExp; readonly says: string }[] = [
   {
     what: /^((User|Raw|Swap|Existing)?VolumeConfig|LVM\w+|RAID\w+|StoragePoolConfig)\b|^machine\.disks/,
     says: 'created partitions and volumes',
@@ -16,8 +16,10 @@ const staying: readonly { readonly what: RegExp; readonly says: string }[] = [
 /**
  * Describes the effects of these changes that Talos would not revert automatically. Empty if it reverts all of them.
  */
-export function irrevocableIn(differences: readonly Difference[]): readonly string[] {
-  const late = differences.filter(({ takes }) => takes === 'reboot').map(({ what }) => what);
-  const left = staying.filter(({ what }) => differences.some((one) => what.test(one.what))).map(({ says }) => says);
-  return [...left, ...(late.length === 0 ? [] : [`changes that need a reboot (${late.join(', ')})`])];
+export function irreversibleEffects(differences: readonly Difference[]): readonly string[] {
+  const rebootPaths = differences.filter(({ takes }) => takes === 'reboot').map(({ what }) => what);
+  const left = lastingEffects
+    .filter(({ what }) => differences.some((one) => what.test(one.what)))
+    .map(({ says }) => says);
+  return [...left, ...(rebootPaths.length === 0 ? [] : [`changes that need a reboot (${rebootPaths.join(', ')})`])];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Difference } from '../../status/drift/difference.ts';
-import { editsGate, refusalOf } from './judge-settings.ts';
+import { manualEditsGate, validateChanges } from './judge-settings.ts';
 
 const change = (more: Partial<Difference>): Difference => ({
   part: 'config',
@@ -13,9 +13,9 @@ const forLife = change({ part: 'machine', what: 'disk', takes: 'install' });
 const edited = change({ changedBy: 'somebody' });
 const reason = { overwriteBecause: 'was for a test' };
 const codeOf = (differences: readonly Difference[], wish = { overwriteBecause: undefined as string | undefined }) =>
-  refusalOf('cp-1', differences, wish)?.code;
+  validateChanges('cp-1', differences, wish)?.code;
 
-describe('refusalOf', () => {
+describe('validateChanges', () => {
   it.each([
     { what: 'a change that needs no reboot', differences: [change({})], code: undefined },
     { what: 'a change that needs a reboot', differences: [change({ takes: 'reboot' })], code: undefined },
@@ -43,12 +43,12 @@ describe('refusalOf', () => {
   it('passes when a reason is given, and records the reason', async () => {
     expect(codeOf([edited], reason)).toBeUndefined();
     const { signal } = new AbortController();
-    expect(await editsGate('cp-1', reason).check({ differences: [edited] }, signal)).toMatchObject({
+    expect(await manualEditsGate('cp-1', reason).check({ differences: [edited] }, signal)).toMatchObject({
       kind: 'pass',
       overridden: [{ check: 'edits', reason: 'was for a test' }],
     });
     expect(
-      await editsGate('cp-1', { overwriteBecause: undefined }).check({ differences: [edited] }, signal),
+      await manualEditsGate('cp-1', { overwriteBecause: undefined }).check({ differences: [edited] }, signal),
     ).toMatchObject({
       kind: 'stop',
     });

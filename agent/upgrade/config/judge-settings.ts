@@ -1,10 +1,10 @@
 import { defineFault, type Fault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { Difference } from '../../status/drift/difference.ts';
-import type { SettingsPolicy } from '../upgrade-policy.ts';
-import { settingsIn } from './look-at-settings.ts';
+import type { ConfigPolicy } from '../upgrade-policy.ts';
+import { configDifferences } from './look-at-settings.ts';
 
-const needsInstall = defineFault<{ name: string; what: readonly string[] }>('agent/settings-for-life', {
+const immutableChanged = defineFault<{ name: string; what: readonly string[] }>('agent/settings-for-life', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, what }) => `The rack file changes immutable fields of ${name}: ${what.join('; ')}`,
@@ -22,7 +22,7 @@ const needsUpgrade = defineFault<{ name: string; what: readonly string[] }>('age
   remedy: () => 'Upgrade Talos first: rackwright upgrade --only os.',
 });
 
-const changedElsewhere = defineFault<{ name: string; what: readonly string[] }>('agent/settings-edited', {
+const editedManually = defineFault<{ name: string; what: readonly string[] }>('agent/settings-edited', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, what }) =>
@@ -33,36 +33,36 @@ const changedElsewhere = defineFault<{ name: string; what: readonly string[] }>(
 });
 
 /** Without a record of the last applied config, a difference may be a manual edit. */
-const isFromElsewhere = ({ changedBy }: Difference): boolean => changedBy !== 'rack-file';
+const isManualEdit = ({ changedBy }: Difference): boolean => changedBy !== 'rack-file';
 
 /** Returns the fault that prevents applying these changes to a machine, or `undefined` if there is none. */
-export function refusalOf(
+export function validateChanges(
   name: string,
   differences: readonly Difference[],
-  { overwriteBecause }: Pick<SettingsPolicy, 'overwriteBecause'>,
+  { overwriteBecause }: Pick<ConfigPolicy, 'overwriteBecause'>,
 ): Fault | undefined {
-  const settings = settingsIn(differences);
+  const settings = configDifferences(differences);
   const where = (isOne: (difference: Difference) => boolean) => settings.filter(isOne).map(({ what }) => what);
-  const forLife = differences.filter(({ takes }) => takes === 'install');
-  if (forLife.length > 0 && settings.length > 0)
-    return needsInstall({ name, what: forLife.map(({ what, because = '' }) => `${what} (${because})`) });
+  const immutable = differences.filter(({ takes }) => takes === 'install');
+  if (immutable.length > 0 && settings.length > 0)
+    return immutableChanged({ name, what: immutable.map(({ what, because = '' }) => `${what} (${because})`) });
   const tooNew = where(({ takes }) => takes === 'upgrade');
   if (tooNew.length > 0) return needsUpgrade({ name, what: tooNew });
-  const edited = where(isFromElsewhere);
-  return edited.length > 0 && overwriteBecause === undefined ? changedElsewhere({ name, what: edited }) : undefined;
+  const edited = where(isManualEdit);
+  return edited.length > 0 && overwriteBecause === undefined ? editedManually({ name, what: edited }) : undefined;
 }
 
 /** Requires a reason before values that were edited outside Rackwright are overwritten. */
-export const editsGate = (
+export const manualEditsGate = (
   name: string,
-  policy: Pick<SettingsPolicy, 'overwriteBecause'>,
+  policy: Pick<ConfigPolicy, 'overwriteBecause'>,
 ): Gate<{ readonly differences: readonly Difference[] }> => ({
   id: 'edits',
   title: 'The rack file overwrites no manual edits of the machine config',
   async check({ differences }) {
-    const refusal = refusalOf(name, differences, policy);
+    const refusal = validateChanges(name, differences, policy);
     if (refusal !== undefined) return stop(refusal);
-    const edited = settingsIn(differences).filter(isFromElsewhere);
+    const edited = configDifferences(differences).filter(isManualEdit);
     if (edited.length === 0 || policy.overwriteBecause === undefined) return pass;
     const says = `not applied by Rackwright: ${edited.map(({ what }) => what).join(', ')}`;
     return { kind: 'pass', overridden: [{ check: 'edits', says, reason: policy.overwriteBecause }] };

@@ -2,11 +2,11 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type BootEntries, contractOf, diffConfigs, readBootEntries } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from '../../status/drift/compare-machine.ts';
 import type { Difference } from '../../status/drift/difference.ts';
-import { askTalos, readConfig } from '../../status/drift/read-running.ts';
-import type { SettingsDeps } from './settings-site.ts';
+import { dryRunConfig, readConfig } from '../../status/drift/read-running.ts';
+import type { ConfigDeps } from './settings-site.ts';
 
 /** A machine's running config, compared with the rack file. */
-export interface SettingsLook extends RunningMachine {
+export interface ConfigState extends RunningMachine {
   /** The desired machine config. */
   readonly wanted: string;
   readonly differences: readonly Difference[];
@@ -19,11 +19,11 @@ export interface SettingsLook extends RunningMachine {
  * Reads a machine's config and compares it with the rack file. Returns the reason as a string if the machine cannot
  * accept a config yet.
  */
-export async function lookAtSettings(
+export async function inspectConfig(
   entry: MachineSpec,
-  deps: SettingsDeps,
+  deps: ConfigDeps,
   signal: AbortSignal,
-): Promise<SettingsLook | string> {
+): Promise<ConfigState | string> {
   const observation = await deps.find(entry, signal);
   const { mode, stage, address } = observation;
   if (mode === 'maintenance') return 'is in maintenance mode and not part of the cluster';
@@ -42,7 +42,7 @@ export async function lookAtSettings(
       observation,
       config,
       wanted,
-      differences: await askTalos(wanted, differences, client, { signal }),
+      differences: await dryRunConfig(wanted, differences, client, { signal }),
       kept: await readConfig(client, { signal, id: 'persistent' }),
       entries: await readBootEntries(client, { signal }),
     };
@@ -50,9 +50,9 @@ export async function lookAtSettings(
 }
 
 /** Whether two machine configs are equivalent, ignoring formatting. */
-export const isSameConfig = (one: string, other: string, { spec, random }: Pick<SettingsDeps, 'spec' | 'random'>) =>
+export const isSameConfig = (one: string, other: string, { spec, random }: Pick<ConfigDeps, 'spec' | 'random'>) =>
   one === other || diffConfigs(one, other, { minor: contractOf(spec.talos.version), random }).length === 0;
 
 /** Selects the differences that applying a machine config resolves, as opposed to an upgrade or a reinstall. */
-export const settingsIn = (differences: readonly Difference[]): readonly Difference[] =>
+export const configDifferences = (differences: readonly Difference[]): readonly Difference[] =>
   differences.filter(({ part }) => part === 'config');

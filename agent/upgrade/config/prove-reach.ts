@@ -2,7 +2,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { readStage } from '../../../talos/index.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
 import { isSameConfig } from './look-at-settings.ts';
-import type { SettingsDeps } from './settings-site.ts';
+import type { ConfigDeps } from './settings-site.ts';
 
 /**
  * Returns why a config in try mode should be left to revert, or `undefined` if the machine is reachable from all sides:
@@ -12,7 +12,7 @@ import type { SettingsDeps } from './settings-site.ts';
 export async function reasonToRevert(
   { name, address }: MachineSpec,
   wanted: string,
-  deps: Pick<SettingsDeps, 'reach' | 'spec' | 'random'>,
+  deps: Pick<ConfigDeps, 'reach' | 'spec' | 'random'>,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const { reach, spec } = deps;

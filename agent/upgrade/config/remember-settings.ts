@@ -9,7 +9,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
  * Returns a predicate for the rack-file paths that a config rollout applies, whether it covers all machines or only
  * some.
  */
-export const broughtTo =
+export const appliedPaths =
   (machines: readonly MachineSpec[], { isAllMachines }: { readonly isAllMachines: boolean }) =>
   (path: string): boolean => {
     const of = machineOf(path);
@@ -18,11 +18,11 @@ export const broughtTo =
   };
 
 /** Records the applied rack-file settings in the journal, so that a later `up` accepts them. */
-export function rememberSettings(
+export function recordApplied(
   { memory, options }: Pick<OpenRack, 'memory' | 'options'>,
-  isBrought: (path: string) => boolean,
+  isApplied: (path: string) => boolean,
 ): Step {
-  const settings = () => settingsAfter(options.rackFile.spec, memory, isBrought);
+  const settings = () => settingsAfter(options.rackFile.spec, memory, isApplied);
   return {
     id: 'remember-settings',
     title: 'Record the applied rack file in the journal',
@@ -31,7 +31,7 @@ export function rememberSettings(
     check: async () =>
       isDeepStrictEqual(memory.lastPlan()?.settings, settings()) ? done : todo('the journal has the previous values'),
     apply: () =>
-      memory.keepApproval({
+      memory.recordApproval({
         plan: 'none',
         by: 'the machines',
         disks: {},

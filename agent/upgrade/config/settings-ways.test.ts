@@ -4,9 +4,9 @@ import { healthySpec as spec } from '../../../installer/checks/testing/healthy-r
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { failureMark } from '../../disruption/cordon.ts';
+import { upgradeFailedAnnotation } from '../../disruption/cordon.ts';
 import type { Difference } from '../../status/drift/difference.ts';
-import { settingsWays } from './settings-ways.ts';
+import { configTargets } from './settings-ways.ts';
 
 const differences: readonly Difference[] = [{ part: 'config', what: 'machine.sysctls.a', takes: 'apply' }];
 
@@ -18,11 +18,11 @@ async function namesOf({ outcome, nodes = [] }: { outcome: string; nodes?: reado
   await journal.append({ type: 'run.ended', outcome });
   const kube = (use: (client: object) => unknown) => use({ list: async () => nodes });
   const rack = { journal, cluster: { kube }, options: { rackFile: { spec } } } as unknown as OpenRack;
-  const ways = await settingsWays(rack, spec.machines, new Map([['cp-1', { differences }]]));
+  const ways = await configTargets(rack, spec.machines, new Map([['cp-1', { differences }]]));
   return ways.map(({ entry }) => entry.name);
 }
 
-describe('settingsWays', () => {
+describe('configTargets', () => {
   it('starts with the machine at which the previous run ended, before another gets the same change', async () => {
     expect(await namesOf({ outcome: 'failed' })).toEqual(['cp-3', 'cp-1']);
     expect(await namesOf({ outcome: 'done' })).toEqual(['cp-1']);
@@ -33,6 +33,8 @@ describe('settingsWays', () => {
       metadata: { name: 'cp-2', annotations: { 'rackwright.dev/cordoned-for': 'upgrade', ...more } },
     });
     expect(await namesOf({ outcome: 'done', nodes: [node({})] })).toEqual(['cp-2', 'cp-1']);
-    expect(await namesOf({ outcome: 'done', nodes: [node({ [failureMark]: 'it fell back' })] })).toEqual(['cp-1']);
+    expect(await namesOf({ outcome: 'done', nodes: [node({ [upgradeFailedAnnotation]: 'it fell back' })] })).toEqual([
+      'cp-1',
+    ]);
   });
 });

@@ -2,7 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { Difference } from '../../status/drift/difference.ts';
 import { minorNumber } from '../talos/release/talos-age.ts';
-import type { SettingsDeps } from './settings-site.ts';
+import type { ConfigDeps } from './settings-site.ts';
 
 const setting = 'trustdCheckExtKeyUsage';
 
@@ -21,9 +21,9 @@ const tooEarly = defineFault<{ name: string; old: readonly string[] }>('agent/co
  * passes that check, so the worker would become unreachable when its certificate expires, long after try mode has ended
  * (Talos v1.15 release notes).
  */
-export const workerSettingGate = (
+export const trustdVersionGate = (
   name: string,
-  { spec, find }: Pick<SettingsDeps, 'spec' | 'find'>,
+  { spec, find }: Pick<ConfigDeps, 'spec' | 'find'>,
 ): Gate<{ readonly differences: readonly Difference[] }> => ({
   id: 'control-planes-first',
   title: "The control planes are new enough for the worker's machine config",

@@ -4,14 +4,14 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 
 /** Queries each API server at its own address. Returns the responses by machine name, omitting unreachable servers. */
-export async function askApiServers<T>(
+export async function queryApiServers<T>(
   controlPlanes: readonly MachineSpec[],
   { kubeAt }: Pick<ClusterAccess, 'kubeAt'>,
-  ask: (client: KubeClient) => Promise<T>,
+  query: (client: KubeClient) => Promise<T>,
 ): Promise<ReadonlyMap<string, T>> {
   const answers = await Promise.all(
     controlPlanes.map((entry) =>
-      kubeAt(entry, ask).then(
+      kubeAt(entry, query).then(
         (answer) => [[entry.name, answer] as const],
         (thrown: unknown) => {
           const fault = faultFrom(thrown);

@@ -4,7 +4,7 @@ import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/s
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import { lookAtManifests, talosManager } from './look-at-manifests.ts';
+import { inspectManifests, talosManager } from './look-at-manifests.ts';
 
 /** The Talos bootstrap manifests in upgrade order: kube-proxy before the kubelets, and the rest last. */
 const parts = {
@@ -19,7 +19,7 @@ const parts = {
  * Applies the current bootstrap manifests of the control planes and waits for their rollout. Objects that another
  * manager has taken over are skipped.
  */
-export const bringManifests = (
+export const syncManifests = (
   part: keyof typeof parts,
   controlPlane: MachineSpec,
   cluster: Pick<ClusterAccess, 'talos' | 'kube'>,
@@ -32,7 +32,7 @@ export const bringManifests = (
     timeout: minutes(20),
     gates,
     async check(_past, signal) {
-      const { behind, unready } = await lookAtManifests(controlPlane, cluster, signal, parts[part].has);
+      const { behind, unready } = await inspectManifests(controlPlane, cluster, signal, parts[part].has);
       if (behind.length > 0) return todo(`outdated: ${behind.map(nameOf).join(', ')}`, { found: behind });
       return unready === undefined ? done : blocked(unready);
     },

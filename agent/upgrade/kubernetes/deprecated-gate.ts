@@ -5,7 +5,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { minorNumber } from '../talos/release/talos-age.ts';
 import type { KubernetesPolicy } from '../upgrade-policy.ts';
-import { askApiServers } from './ask-api-servers.ts';
+import { queryApiServers } from './ask-api-servers.ts';
 
 const stillUsed = defineFault<{ to: string; uses: readonly string[] }>('agent/deprecated-apis', {
   kind: 'operator',
@@ -20,14 +20,14 @@ const stillUsed = defineFault<{ to: string; uses: readonly string[] }>('agent/de
  * Describes each API that was used and is removed by this Kubernetes version: the resource, the version that removes
  * it, and its field managers.
  */
-export async function usesOfRemoved(
+export async function removedApisInUse(
   to: string,
   controlPlanes: readonly MachineSpec[],
   cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   // Query every API server: each counts only its own requests since it started. An unreachable one reports nothing.
-  const metrics = await askApiServers(controlPlanes, cluster, (client) => client.metrics(signal));
+  const metrics = await queryApiServers(controlPlanes, cluster, (client) => client.metrics(signal));
   const used = new Map<string, DeprecatedApi>();
   for (const api of [...metrics.values()].flatMap(parseDeprecatedApis))
     if (minorNumber(`v${api.removedIn}.0`) <= minorNumber(to)) used.set(`${api.apiVersion} ${api.resource}`, api);
@@ -44,7 +44,7 @@ export async function usesOfRemoved(
 export const deprecatedFault = (to: string, uses: readonly string[]): Fault => stillUsed({ to, uses });
 
 /** Requires that no client uses an API that the new API server no longer serves. */
-export const deprecatedGate = (
+export const deprecatedApisGate = (
   to: string,
   { deprecatedBecause: reason }: Pick<KubernetesPolicy, 'deprecatedBecause'>,
   controlPlanes: readonly MachineSpec[],
@@ -54,7 +54,7 @@ export const deprecatedGate = (
   title: 'No API that the new Kubernetes version removes is in use',
   hint: 'Every API server is queried for the APIs in use. Run rackwright status to see which one is unreachable.',
   async check(_found, signal) {
-    const uses = await usesOfRemoved(to, controlPlanes, cluster, signal);
+    const uses = await removedApisInUse(to, controlPlanes, cluster, signal);
     if (uses.length === 0) return pass;
     if (reason === undefined) return stop(deprecatedFault(to, uses));
     return { kind: 'pass', overridden: [{ check: 'deprecated-apis', says: uses.join('; '), reason }] };

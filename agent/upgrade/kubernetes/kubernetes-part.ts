@@ -7,10 +7,15 @@ import { versionOfImage } from '../../../talos/index.ts';
  * The control plane components in upgrade order: none may be newer than any API server. For kube-proxy, the machine
  * config holds the image from which Talos renders its manifest.
  */
-export const controlPlaneParts = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'] as const;
-export type KubernetesPart = (typeof controlPlaneParts)[number] | 'kubelet';
+export const controlPlaneComponents = [
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'kube-proxy',
+] as const;
+export type KubernetesComponent = (typeof controlPlaneComponents)[number] | 'kubelet';
 
-export const partStepId = (part: KubernetesPart, name: string) => `${part}/${name}`;
+export const componentStepId = (part: KubernetesComponent, name: string) => `${part}/${name}`;
 
 /** Returns the version in an image tag, without the `-fat` or `-slim` suffix of the Talos kubelet images. */
 export const releaseOf = (image: string): string => (versionOfImage(image) ?? '').replace(/-(fat|slim)$/, '');
@@ -31,7 +36,7 @@ const unready = (reason: string): NotRunning => ({ kind: 'unready', reason });
  * new process counts, because a node stays Ready for a while after its kubelet has stopped.
  */
 export async function reasonNotRunning(
-  part: KubernetesPart,
+  part: KubernetesComponent,
   image: string,
   {
     entry,

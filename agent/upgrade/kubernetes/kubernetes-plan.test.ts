@@ -76,7 +76,7 @@ function clusterOf(
     },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running' }),
     askEtcd: async () => ({ members: [{}], problems: [] }),
-    keepConfig: async () => void sent.push('remembered'),
+    recordConfig: async () => void sent.push('remembered'),
   } as unknown as KubernetesDeps;
   const plan = kubernetesPlan(asked, deps, policy);
   return { sent, plan, config: () => config, step: (id: string) => plan.find((step) => step.id === id)! };

@@ -1,26 +1,26 @@
 import type { Gate } from '../../../core/plan/gate.ts';
 import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { PartImages } from '../../../talos/index.ts';
+import type { ComponentImages } from '../../../talos/index.ts';
 import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
-import { neighboursGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
-import { settleUpgrade } from '../../disruption/wait-healthy.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
-import { soakFor, windowFor } from '../talos/upgrade-plan.ts';
+import { nodesReadyGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
+import { waitHealthy } from '../../disruption/wait-healthy.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { soakSteps, windowSteps } from '../talos/upgrade-plan.ts';
 import type { KubernetesPolicy } from '../upgrade-policy.ts';
-import { bringManifests } from './bring-manifests.ts';
-import { deprecatedGate } from './deprecated-gate.ts';
-import { fetchImages } from './fetch-images.ts';
-import { controlPlaneParts, type KubernetesPart, partStepId, releaseOf } from './kubernetes-part.ts';
+import { syncManifests } from './bring-manifests.ts';
+import { deprecatedApisGate } from './deprecated-gate.ts';
+import { prePullImages } from './fetch-images.ts';
+import { componentStepId, controlPlaneComponents, type KubernetesComponent, releaseOf } from './kubernetes-part.ts';
 import type { KubernetesDeps } from './kubernetes-site.ts';
-import { othersGate } from './others-gate.ts';
-import { type PartToRaise, raisePart } from './raise-part.ts';
+import { peersReadyGate } from './others-gate.ts';
+import { type ComponentUpgrade, upgradeComponent } from './raise-part.ts';
 import { skewGate } from './skew-gate.ts';
 
 /** A machine and the target images of its outdated components. */
-export interface KubernetesWay {
+export interface KubernetesTarget {
   readonly entry: MachineSpec;
-  readonly images: PartImages;
+  readonly images: ComponentImages;
 }
 
 /**
@@ -29,64 +29,67 @@ export interface KubernetesWay {
  * component acts as a canary and must stay healthy for 30 s.
  */
 export function kubernetesPlan(
-  ways: readonly KubernetesWay[],
+  targets: readonly KubernetesTarget[],
   deps: KubernetesDeps,
   policy: KubernetesPolicy,
-  { isManifestOld = false }: { readonly isManifestOld?: boolean } = {},
+  { hasOutdatedManifests = false }: { readonly hasOutdatedManifests?: boolean } = {},
 ): Plan {
-  const [asked] = deps.controlPlanes;
-  if (asked === undefined || (ways.length === 0 && !isManifestOld)) return [];
+  const [manifestSource] = deps.controlPlanes;
+  if (manifestSource === undefined || (targets.length === 0 && !hasOutdatedManifests)) return [];
   const { step: claim } = deps.claim;
-  const fetches = ways.map(({ entry, images }) => ({ ...fetchImages(entry, images, deps), after: [claim.id] }));
-  const controlPlanes = ways.filter(({ entry }) => entry.role === 'controlplane');
-  const isCanary = ({ entry }: KubernetesWay) => entry.name === policy.pace.canary;
-  const canary = ways.find(isCanary) ?? ways.find(({ entry }) => entry.role === 'worker');
+  const pulls = targets.map(({ entry, images }) => ({ ...prePullImages(entry, images, deps), after: [claim.id] }));
+  const controlPlanes = targets.filter(({ entry }) => entry.role === 'controlplane');
+  const isCanary = ({ entry }: KubernetesTarget) => entry.name === policy.pace.canary;
+  const canary = targets.find(isCanary) ?? targets.find(({ entry }) => entry.role === 'worker');
   const steps = [
-    ...controlPlaneParts.flatMap((part) =>
+    ...controlPlaneComponents.flatMap((part) =>
       stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), deps, policy),
     ),
-    bringManifests('kube-proxy', asked, deps.cluster, [deps.claim.gate]),
-    ...stepsOf('kubelet', withFirst(canary, ways), deps, policy),
-    bringManifests('rest', asked, deps.cluster, [deps.claim.gate]),
+    syncManifests('kube-proxy', manifestSource, deps.cluster, [deps.claim.gate]),
+    ...stepsOf('kubelet', withFirst(canary, targets), deps, policy),
+    syncManifests('rest', manifestSource, deps.cluster, [deps.claim.gate]),
   ];
-  const begin = fetches.length === 0 ? [claim] : fetches;
+  const begin = pulls.length === 0 ? [claim] : pulls;
   const before = (at: number) => (at === 0 ? begin : steps.slice(at - 1, at)).map(({ id }) => id);
-  return [claim, ...fetches, ...steps.map((step, at) => ({ ...step, after: before(at) }))];
+  return [claim, ...pulls, ...steps.map((step, at) => ({ ...step, after: before(at) }))];
 }
 
-const withFirst = (first: KubernetesWay | undefined, ways: readonly KubernetesWay[]) =>
-  first === undefined ? ways : [first, ...ways.filter((way) => way !== first)];
+const withFirst = (first: KubernetesTarget | undefined, targets: readonly KubernetesTarget[]) =>
+  first === undefined ? targets : [first, ...targets.filter((target) => target !== first)];
 
 /** The steps that upgrade one component on every machine where it is outdated. */
 function stepsOf(
-  part: KubernetesPart,
-  ways: readonly KubernetesWay[],
+  part: KubernetesComponent,
+  targets: readonly KubernetesTarget[],
   deps: KubernetesDeps,
   policy: KubernetesPolicy,
 ): readonly Step[] {
   // A machine whose component did not come up goes first, because the gates of all others wait for it.
-  const open = ways.find(({ entry }) => deps.isOpen(partStepId(part, entry.name)));
-  const behind = withFirst(open, ways).flatMap(({ entry, images: { [part]: image } }) =>
+  const unfinished = targets.find(({ entry }) => deps.isOpen(componentStepId(part, entry.name)));
+  const outdated = withFirst(unfinished, targets).flatMap(({ entry, images: { [part]: image } }) =>
     image === undefined ? [] : [{ entry, image }],
   );
-  return behind.flatMap(({ entry, image }, at) => {
-    const raise = raisePart({ entry, part, image }, deps, gatesOf({ entry, part, image }, deps, policy));
-    const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${raise.id}` });
-    const window = windowFor(entry, { clock: deps.clock, isBegun: () => deps.isOpen(raise.id) }, policy.pace, []).map(
-      named('window'),
-    );
+  return outdated.flatMap(({ entry, image }, at) => {
+    const upgrade = upgradeComponent({ entry, part, image }, deps, gatesOf({ entry, part, image }, deps, policy));
+    const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${upgrade.id}` });
+    const window = windowSteps(
+      entry,
+      { clock: deps.clock, isBegun: () => deps.isOpen(upgrade.id) },
+      policy.pace,
+      [],
+    ).map(named('window'));
     // kube-proxy does not change until its manifest is applied.
-    if (part === 'kube-proxy') return [...window, raise];
+    if (part === 'kube-proxy') return [...window, upgrade];
     // A newer API server may store data that an older one cannot read.
-    const backup = at === 0 && part === 'kube-apiserver' ? [backUpFirst({ ...deps.backup, after: [] })] : [];
-    const settle = at === 0 ? [settleUpgrade(entry, deps, { after: [] })].map(named('settle')) : [];
-    const soak = at === behind.length - 1 ? [] : soakFor(entry, deps, policy.pace, []).map(named('soak'));
-    return [...window, ...backup, raise, ...settle, ...soak];
+    const backup = at === 0 && part === 'kube-apiserver' ? [backupStep({ ...deps.backup, after: [] })] : [];
+    const settle = at === 0 ? [waitHealthy(entry, deps, { after: [] })].map(named('settle')) : [];
+    const soak = at === outdated.length - 1 ? [] : soakSteps(entry, deps, policy.pace, []).map(named('soak'));
+    return [...window, ...backup, upgrade, ...settle, ...soak];
   });
 }
 
 function gatesOf(
-  { entry: { name, role }, part, image }: PartToRaise,
+  { entry: { name, role }, part, image }: ComponentUpgrade,
   deps: KubernetesDeps,
   policy: KubernetesPolicy,
 ): readonly Gate[] {
@@ -96,12 +99,12 @@ function gatesOf(
   const isPod = part !== 'kubelet' && part !== 'kube-proxy';
   return [
     skewGate({ part, on: name, to }, controlPlanes, cluster),
-    ...(part === 'kube-apiserver' ? [deprecatedGate(to, policy, controlPlanes, cluster)] : []),
-    ...(isPod ? [othersGate(part, others, cluster)] : []),
+    ...(part === 'kube-apiserver' ? [deprecatedApisGate(to, policy, controlPlanes, cluster)] : []),
+    ...(isPod ? [peersReadyGate(part, others, cluster)] : []),
     ...(role === 'controlplane'
       ? [etcdHealthGate({ what: `The upgrade of ${part} to ${to} on ${name}`, ask, clock })]
       : []),
-    neighboursGate([name], cluster.kube),
+    nodesReadyGate([name], cluster.kube),
     claim.gate,
   ];
 }

@@ -1,8 +1,8 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { SettingsDeps } from '../config/settings-site.ts';
+import type { ConfigDeps } from '../config/settings-site.ts';
 
 /** The clients and journal queries that a Kubernetes upgrade uses. The operator's flags are in `KubernetesPolicy`. */
-export interface KubernetesDeps extends SettingsDeps {
+export interface KubernetesDeps extends ConfigDeps {
   /** All installed control planes, regardless of `--machine`. */
   readonly controlPlanes: readonly MachineSpec[];
   /** Whether a step was started and its outcome is unknown. */

@@ -4,7 +4,7 @@ import { connectKube, type KubeClient, type KubeObject } from '../../../cluster/
 import { serveKube } from '../../../simulator/kubernetes/kube-server.ts';
 import { KubeStore } from '../../../simulator/kubernetes/objects/kube-store.ts';
 import { createKubeCredentials } from '../../../test/fakes/kube-credentials.ts';
-import { judgeManifest } from './look-at-manifests.ts';
+import { compareManifest } from './look-at-manifests.ts';
 
 const dns = (image: string, replicas = 2): KubeObject => ({
   apiVersion: 'apps/v1',
@@ -13,7 +13,7 @@ const dns = (image: string, replicas = 2): KubeObject => ({
   spec: { replicas, template: { spec: { containers: [{ name: 'dns', image }] } } },
 });
 
-describe('judgeManifest', () => {
+describe('compareManifest', () => {
   let store: KubeStore;
   let client: KubeClient;
   let close: () => Promise<void>;
@@ -33,7 +33,7 @@ describe('judgeManifest', () => {
   afterAll(() => close());
 
   const verdict = async (wished: KubeObject) =>
-    judgeManifest(wished, (await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'))!, client);
+    compareManifest(wished, (await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'))!, client);
 
   it('updates objects that Talos still manages, and skips those that another manager has taken over', async () => {
     await client.applyFor('talos', dns('dns:1'), {});

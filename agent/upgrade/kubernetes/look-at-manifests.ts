@@ -14,11 +14,11 @@ import { resourceKinds } from '../../../talos/index.ts';
 /** The field manager under which Talos creates and updates the bootstrap manifests. */
 export const talosManager = 'talos';
 /** The field managers that write on behalf of Talos, including Rackwright. */
-const forTalos: ReadonlySet<string> = new Set([talosManager, 'talosctl', 'rackwright']);
+const talosManagers: ReadonlySet<string> = new Set([talosManager, 'talosctl', 'rackwright']);
 /** The annotation by which Talos 1.13 and later identifies its objects. */
 const inventoryKey = 'config.k8s.io/owning-inventory';
 
-export interface ManifestLook {
+export interface ManifestState {
   /** Objects that differ from what Talos would render now. */
   readonly behind: readonly KubeObject[];
   /** Objects that another field manager has taken over, each with that manager's name. */
@@ -31,22 +31,22 @@ export interface ManifestLook {
  * Compares the live bootstrap objects, such as CoreDNS, with what Talos would render now. Talos never updates an
  * existing object. Missing objects are skipped, because Talos creates them.
  */
-export async function lookAtManifests(
+export async function inspectManifests(
   controlPlane: MachineSpec,
   { talos, kube }: Pick<ClusterAccess, 'talos' | 'kube'>,
   signal: AbortSignal,
-  isAsked: (object: KubeObject) => boolean = () => true,
-): Promise<ManifestLook> {
+  isSelected: (object: KubeObject) => boolean = () => true,
+): Promise<ManifestState> {
   const { manifests } = resourceKinds;
   const listed = await talos(controlPlane, (client) => client.cosiList(manifests, { signal }));
-  const wished = listed.flatMap(({ spec }) => manifests.spec.parse(spec)) as readonly KubeObject[];
+  const desired = listed.flatMap(({ spec }) => manifests.spec.parse(spec)) as readonly KubeObject[];
   return kube(async (client) => {
     const [behind, left, unready]: [KubeObject[], string[], string[]] = [[], [], []];
-    for (const object of wished.filter(isAsked)) {
+    for (const object of desired.filter(isSelected)) {
       const { apiVersion, kind, metadata } = object;
       const live = await client.get(apiVersion, kind, metadata.name, metadata.namespace, signal);
       if (live === undefined) continue;
-      const verdict = await judgeManifest(object, live, client, signal);
+      const verdict = await compareManifest(object, live, client, signal);
       if (verdict.kind === 'behind') behind.push(verdict.object);
       if (verdict.kind === 'left') left.push(`${nameOf(object)} (${verdict.to})`);
       const rollout = verdict.kind === 'same' ? rolloutOf(live) : undefined;
@@ -66,8 +66,8 @@ type Verdict =
  * Uses a server-side dry run to find out whether applying the object changes it, and which field managers it conflicts
  * with.
  */
-export async function judgeManifest(
-  wished: KubeObject,
+export async function compareManifest(
+  desired: KubeObject,
   live: KubeObject,
   client: Pick<KubeClient, 'applyFor'>,
   signal?: AbortSignal,
@@ -76,11 +76,11 @@ export async function judgeManifest(
   if (flux !== undefined) return { kind: 'left', to: flux };
   const { resourceVersion = '', annotations } = live.metadata;
   const inventory = annotations?.[inventoryKey];
-  const kept = inventory && { annotations: { ...wished.metadata.annotations, [inventoryKey]: inventory } };
-  const object = { ...wished, metadata: { ...wished.metadata, ...kept, resourceVersion } };
+  const kept = inventory && { annotations: { ...desired.metadata.annotations, [inventoryKey]: inventory } };
+  const object = { ...desired, metadata: { ...desired.metadata, ...kept, resourceVersion } };
   const answer = await client.applyFor(talosManager, object, { isDryRun: true }, signal);
   if ('owners' in answer) {
-    const other = answer.owners.find((owner) => !forTalos.has(owner));
+    const other = answer.owners.find((owner) => !talosManagers.has(owner));
     return other === undefined ? { kind: 'behind', object } : { kind: 'left', to: other };
   }
   return isDeepStrictEqual(contentOf(answer.object), contentOf(live)) ? { kind: 'same' } : { kind: 'behind', object };

@@ -2,14 +2,14 @@ import { podState } from '../../../cluster/index.ts';
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import type { KubernetesPart } from './kubernetes-part.ts';
+import type { KubernetesComponent } from './kubernetes-part.ts';
 
 /**
  * Requires a component to be ready on the other control planes while it restarts on one, so that it stays available.
  * Each API server is queried at its own address.
  */
-export const othersGate = (
-  part: KubernetesPart,
+export const peersReadyGate = (
+  part: KubernetesComponent,
   others: readonly MachineSpec[],
   { kube, kubeAt }: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
 ): Gate => ({
@@ -25,7 +25,7 @@ export const othersGate = (
       });
     };
     const ready = await Promise.all(others.map(isReady));
-    const away = others.filter((_, at) => !ready[at]).map(({ name }) => name);
-    return away.length === 0 ? pass : wait(`${part} on ${away.join(', ')} is not ready`);
+    const notReady = others.filter((_, at) => !ready[at]).map(({ name }) => name);
+    return notReady.length === 0 ? pass : wait(`${part} on ${notReady.join(', ')} is not ready`);
   },
 });

@@ -2,14 +2,14 @@ import type { Gate } from '../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { imagesIn, withImages } from '../../../talos/index.ts';
+import { componentImagesIn, withComponentImages } from '../../../talos/index.ts';
 import { readConfig } from '../../status/drift/read-running.ts';
-import { type KubernetesPart, partStepId, reasonNotRunning, releaseOf } from './kubernetes-part.ts';
+import { componentStepId, type KubernetesComponent, reasonNotRunning, releaseOf } from './kubernetes-part.ts';
 import type { KubernetesDeps } from './kubernetes-site.ts';
 
-export interface PartToRaise {
+export interface ComponentUpgrade {
   readonly entry: MachineSpec;
-  readonly part: KubernetesPart;
+  readonly part: KubernetesComponent;
   readonly image: string;
 }
 
@@ -17,14 +17,14 @@ export interface PartToRaise {
  * Upgrades one Kubernetes component on one machine. Only that image is changed in the machine config, whatever its
  * origin; Talos then restarts the component. Idempotent.
  */
-export function raisePart(
-  { entry, part, image }: PartToRaise,
-  { cluster, find, keepConfig }: Pick<KubernetesDeps, 'cluster' | 'find' | 'keepConfig'>,
+export function upgradeComponent(
+  { entry, part, image }: ComponentUpgrade,
+  { cluster, find, recordConfig }: Pick<KubernetesDeps, 'cluster' | 'find' | 'recordConfig'>,
   gates: readonly Gate[],
 ): Step {
   const { name } = entry;
   return defineStep<string>({
-    id: partStepId(part, name),
+    id: componentStepId(part, name),
     title: `Upgrade ${part} on ${name} to ${releaseOf(image)}`,
     machine: name,
     after: [],
@@ -36,15 +36,15 @@ export function raisePart(
       if (stage !== 'running') return blocked(stage);
       const config = await cluster.talos(entry, (client) => readConfig(client, { signal }));
       if (config === undefined) return blocked('machine config not available yet');
-      const has = imagesIn(config)[part];
+      const has = componentImagesIn(config)[part];
       if (has !== image)
         return todo(`configured with ${has ?? 'the default image of its Talos version'}`, { found: config });
       const problem = await reasonNotRunning(part, image, { entry, cluster, signal });
       return problem === undefined ? done : blocked(problem.reason);
     },
     async apply(running, signal) {
-      const config = withImages(running, { [part]: image });
-      await keepConfig(name, { config, running, isPart: true });
+      const config = withComponentImages(running, { [part]: image });
+      await recordConfig(name, { config, running, isPart: true });
       await cluster.talos(entry, (client) => client.applyConfiguration({ config, mode: 'NO_REBOOT' }, { signal }));
     },
   });

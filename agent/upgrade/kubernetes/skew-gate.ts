@@ -2,8 +2,8 @@ import { kubeletVersion } from '../../../cluster/index.ts';
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import { askApiServers } from './ask-api-servers.ts';
-import { type RunningVersions, skewAgainst } from './version-skew.ts';
+import { queryApiServers } from './ask-api-servers.ts';
+import { type RunningVersions, skewViolation } from './version-skew.ts';
 
 /** Reads the version of every reachable API server, each at its own address, and of every kubelet. */
 export async function readVersions(
@@ -12,7 +12,7 @@ export async function readVersions(
   signal: AbortSignal,
 ): Promise<RunningVersions> {
   const nodes = await cluster.kube((client) => client.list('v1', 'Node', undefined, signal));
-  const versions = await askApiServers(controlPlanes, cluster, (client) => client.version(signal));
+  const versions = await queryApiServers(controlPlanes, cluster, (client) => client.version(signal));
   return {
     apiServers: [...versions].map(([name, version]) => ({ name, version })),
     kubelets: nodes.map((node) => ({ name: node.metadata.name, version: kubeletVersion(node) })),
@@ -34,9 +34,9 @@ export const skewGate = (
     // another.
     const asked = controlPlanes.filter(({ name }) => what.part !== 'kube-apiserver' || name !== what.on);
     const versions = await readVersions(asked, cluster, signal);
-    const silent = asked.find(({ name }) => !versions.apiServers.some((one) => one.name === name));
-    if (silent !== undefined) return wait(`the API server on ${silent.name} is unreachable`);
-    const reason = skewAgainst(what, versions);
+    const unreachable = asked.find(({ name }) => !versions.apiServers.some((one) => one.name === name));
+    if (unreachable !== undefined) return wait(`the API server on ${unreachable.name} is unreachable`);
+    const reason = skewViolation(what, versions);
     // Waiting is enough: a skew that this run does not resolve was refused before it started.
     return reason === undefined ? pass : wait(reason);
   },

@@ -3,7 +3,7 @@ import { blocked, done, type Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { askApproval } from '../../../rack/run/approve-plan.ts';
+import { requestApproval } from '../../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import { installedMachines } from '../../../rack/run/installed-machines.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
@@ -13,25 +13,25 @@ import type { RackJob } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewGates } from '../../../rack/run/view-gates.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import type { PartImages } from '../../../talos/index.ts';
-import type { SettingsOptions } from '../config/bring-all-settings.ts';
-import { rememberSettings } from '../config/remember-settings.ts';
-import { settingsDeps } from '../config/settings-site.ts';
+import type { ComponentImages } from '../../../talos/index.ts';
+import type { ConfigRolloutOptions } from '../config/bring-all-settings.ts';
+import { recordApplied } from '../config/remember-settings.ts';
+import { configDeps } from '../config/settings-site.ts';
 import { etcdLeader } from '../talos/etcd-leader.ts';
 import { upgradeOrder } from '../talos/upgrade-order.ts';
 import { isAssumed, type UpgradePart } from '../upgrade-parts.ts';
 import type { KubernetesPolicy } from '../upgrade-policy.ts';
-import { deprecatedFault, usesOfRemoved } from './deprecated-gate.ts';
+import { deprecatedFault, removedApisInUse } from './deprecated-gate.ts';
 import { ensureSupported } from './ensure-supported.ts';
 import { releaseOf } from './kubernetes-part.ts';
 import { kubernetesPlan } from './kubernetes-plan.ts';
 import type { KubernetesDeps } from './kubernetes-site.ts';
-import { type KubernetesLook, lookAtKubernetes } from './look-at-kubernetes.ts';
-import { lookAtManifests, type ManifestLook } from './look-at-manifests.ts';
+import { inspectKubernetes, type KubernetesState } from './look-at-kubernetes.ts';
+import { inspectManifests, type ManifestState } from './look-at-manifests.ts';
 import { readVersions } from './skew-gate.ts';
 import { ensureKubernetesPath, ensureSkew, type RunningVersions } from './version-skew.ts';
 
-export interface KubernetesOptions extends SettingsOptions, KubernetesPolicy {
+export interface KubernetesOptions extends ConfigRolloutOptions, KubernetesPolicy {
   /** The parts that the same run upgrades first. A dry run assumes that they are done. */
   readonly before?: readonly UpgradePart[];
 }
@@ -51,21 +51,24 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const isAllMachines = only.length === 0;
       const isOpen = (step: string) => rack.journal.pastOf(step).uncertain;
       const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
-      const deps: KubernetesDeps = { ...(await settingsDeps(rack)), controlPlanes, isOpen };
+      const deps: KubernetesDeps = { ...(await configDeps(rack)), controlPlanes, isOpen };
       const asked = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
-      const seen: Seen = { looks: new Map(), versions: undefined, manifests: undefined };
-      const early = outcomeOf(await rack.execute(lookPlan(deps, { asked, controlPlanes, seen, timeout })));
+      const seen: Inspection = { looks: new Map(), versions: undefined, manifests: undefined };
+      const early = outcomeOf(await rack.execute(inspectPlan(deps, { asked, controlPlanes, seen, timeout })));
       if (early !== undefined) return { early };
-      const ways = asked
-        .map((entry) => ({ entry, images: partsAsked(seen.looks.get(entry.name)?.wanted ?? {}, { isAllMachines }) }))
+      const targets = asked
+        .map((entry) => ({
+          entry,
+          images: selectedComponents(seen.looks.get(entry.name)?.wanted ?? {}, { isAllMachines }),
+        }))
         .filter(({ images }) => Object.keys(images).length > 0);
-      const remember = rememberSettings(rack, (path) => path.startsWith('kubernetes.'));
+      const remember = recordApplied(rack, (path) => path.startsWith('kubernetes.'));
       // If nothing has to change, there is no prompt; only record that the machines match the rack file.
       const isAll = isAllMachines && rack.orders.standing().locked.size === 0;
-      if (ways.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
+      if (targets.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
       const { behind = [], left = [] } = seen.manifests ?? {};
-      const isManifestOld = behind.length > 0 && isAllMachines;
-      const steps = kubernetesPlan(ways, deps, options, { isManifestOld });
+      const hasOutdatedManifests = behind.length > 0 && isAllMachines;
+      const steps = kubernetesPlan(targets, deps, options, { hasOutdatedManifests });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
       const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
@@ -83,30 +86,33 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
             ensureSkew({ part: isAllMachines ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
           for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
             ensureSupported(name, observation.version, version);
-          const uses = await usesOfRemoved(version, controlPlanes, deps.cluster, options.stop);
+          const uses = await removedApisInUse(version, controlPlanes, deps.cluster, options.stop);
           if (uses.length > 0 && options.deprecatedBecause === undefined) throw deprecatedFault(version, uses);
           return undefined;
         },
-        ask: () => askApproval(view, [], approval),
+        ask: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `Kubernetes ${version} runs on ${ways.map(({ entry }) => entry.name).join(', ') || 'all machines'}`,
+        done: `Kubernetes ${version} runs on ${targets.map(({ entry }) => entry.name).join(', ') || 'all machines'}`,
       };
     },
   });
 
 /** The control plane is only upgraded as a whole, so `--machine` upgrades only kubelets. */
-const partsAsked = (images: PartImages, { isAllMachines }: { readonly isAllMachines: boolean }): PartImages =>
+const selectedComponents = (
+  images: ComponentImages,
+  { isAllMachines }: { readonly isAllMachines: boolean },
+): ComponentImages =>
   isAllMachines ? images : Object.fromEntries(Object.entries(images).filter(([part]) => part === 'kubelet'));
 
-interface Seen {
-  manifests: ManifestLook | undefined;
-  readonly looks: Map<string, KubernetesLook>;
+interface Inspection {
+  manifests: ManifestState | undefined;
+  readonly looks: Map<string, KubernetesState>;
   versions: RunningVersions | undefined;
 }
 
 /** Steps that read the running versions from Kubernetes and from each machine into `seen`. */
-const lookPlan = (
+const inspectPlan = (
   deps: KubernetesDeps,
   {
     asked,
@@ -116,7 +122,7 @@ const lookPlan = (
   }: {
     readonly asked: readonly MachineSpec[];
     readonly controlPlanes: readonly MachineSpec[];
-    readonly seen: Seen;
+    readonly seen: Inspection;
     readonly timeout: Millis;
   },
 ): Plan => [
@@ -128,7 +134,7 @@ const lookPlan = (
     async check(_past, signal) {
       seen.versions = await readVersions(controlPlanes, deps.cluster, signal);
       const [first] = controlPlanes;
-      if (first !== undefined) seen.manifests = await lookAtManifests(first, deps.cluster, signal);
+      if (first !== undefined) seen.manifests = await inspectManifests(first, deps.cluster, signal);
       return done;
     },
   },
@@ -139,9 +145,9 @@ const lookPlan = (
     after: ['answer/kubernetes'],
     timeout,
     async check(_past: unknown, signal: AbortSignal) {
-      const look = await lookAtKubernetes(entry, deps, signal);
-      if (typeof look === 'string') return blocked(look);
-      seen.looks.set(entry.name, look);
+      const state = await inspectKubernetes(entry, deps, signal);
+      if (typeof state === 'string') return blocked(state);
+      seen.looks.set(entry.name, state);
       return done;
     },
   })),
@@ -155,7 +161,7 @@ async function viewKubernetes(
     plan,
   }: {
     readonly asked: readonly MachineSpec[];
-    readonly looks: ReadonlyMap<string, KubernetesLook>;
+    readonly looks: ReadonlyMap<string, KubernetesState>;
     readonly plan: Plan;
   },
 ): Promise<PlanView> {

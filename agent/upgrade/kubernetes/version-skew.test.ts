@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ensureKubernetesPath, skewAgainst } from './version-skew.ts';
+import { ensureKubernetesPath, skewViolation } from './version-skew.ts';
 
 const running = (apiServers: readonly string[], kubelets: readonly string[] = []) => ({
   apiServers: apiServers.map((version, at) => ({ name: `cp-${at + 1}`, version })),
@@ -28,7 +28,7 @@ describe('ensureKubernetesPath', () => {
   });
 });
 
-describe('skewAgainst', () => {
+describe('skewViolation', () => {
   const [apiServer, kubelet] = ['kube-apiserver', 'kubelet'].map((part) => ({ part, on: 'cp-1', to: 'v1.35.0' }));
 
   it.each([
@@ -39,7 +39,7 @@ describe('skewAgainst', () => {
     { what: kubelet, now: running(['v1.35.0', 'v1.35.0'], ['v1.32.0']), says: undefined },
     { what: kubelet, now: running(['v1.35.0', 'v1.34.1']), says: /cp-2 runs v1.34.1/ },
   ])('$what.part with $now: $says', ({ what, now, says }) => {
-    const reason = skewAgainst(what!, now);
+    const reason = skewViolation(what!, now);
     if (says === undefined) expect(reason).toBeUndefined();
     else expect(reason).toMatch(says);
   });

@@ -2,21 +2,21 @@ import { defineFault } from '../../../core/fault.ts';
 import { minorNumber } from '../talos/release/talos-age.ts';
 
 /** The version that a component on a machine reports. */
-export interface RunningPart {
+export interface RunningComponent {
   readonly name: string;
   /** Such as `v1.34.1`. */
   readonly version: string;
 }
 
 export interface RunningVersions {
-  readonly apiServers: readonly RunningPart[];
-  readonly kubelets: readonly RunningPart[];
+  readonly apiServers: readonly RunningComponent[];
+  readonly kubelets: readonly RunningComponent[];
 }
 
 /** How many minor versions a kubelet may lag its API servers (Kubernetes version skew policy, since 1.28). */
-const kubeletsBehind = 3;
+const maxKubeletSkew = 3;
 
-const leftOut = defineFault<{ name: string; from: string; to: string; way: readonly string[] }>(
+const minorSkipped = defineFault<{ name: string; from: string; to: string; way: readonly string[] }>(
   'agent/kubernetes-path',
   {
     kind: 'operator',
@@ -24,12 +24,12 @@ const leftOut = defineFault<{ name: string; from: string; to: string; way: reado
     title: ({ name, from, to }) =>
       `The API server on ${name} runs Kubernetes ${from}; upgrading to ${to} would skip a minor version`,
     state: () => 'No machine was changed.',
-    remedy: ({ way }) =>
-      `Kubernetes is upgraded one minor version at a time: ${way.join(', then ')}. Set kubernetes.version in the rack file to the latest ${way[0]} first.`,
+    remedy: ({ way: path }) =>
+      `Kubernetes is upgraded one minor version at a time: ${path.join(', then ')}. Set kubernetes.version in the rack file to the latest ${path[0]} first.`,
   },
 );
 
-const goesBack = defineFault<{ name: string; from: string; to: string }>('agent/kubernetes-downgrade', {
+const minorDowngrade = defineFault<{ name: string; from: string; to: string }>('agent/kubernetes-downgrade', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, from, to }) => `The API server on ${name} runs Kubernetes ${from}, and ${to} is older`,
@@ -40,13 +40,13 @@ const goesBack = defineFault<{ name: string; from: string; to: string }>('agent/
 /**
  * Faults: `agent/kubernetes-path` if a minor version is skipped, `agent/kubernetes-downgrade` for a minor downgrade.
  */
-export function ensureKubernetesPath(apiServers: readonly RunningPart[], to: string): void {
+export function ensureKubernetesPath(apiServers: readonly RunningComponent[], to: string): void {
   const wanted = minorNumber(to);
   for (const { name, version: from } of apiServers) {
     const runs = minorNumber(from);
-    if (runs > wanted) throw goesBack({ name, from, to });
-    const way = Array.from({ length: wanted - runs }, (_, step) => `v1.${runs + step + 1}.x`);
-    if (way.length > 1) throw leftOut({ name, from, to, way });
+    if (runs > wanted) throw minorDowngrade({ name, from, to });
+    const path = Array.from({ length: wanted - runs }, (_, step) => `v1.${runs + step + 1}.x`);
+    if (path.length > 1) throw minorSkipped({ name, from, to, way: path });
   }
 }
 
@@ -54,25 +54,25 @@ export function ensureKubernetesPath(apiServers: readonly RunningPart[], to: str
  * Returns why the version skew policy forbids this version of a component on this machine, or `undefined` if it is
  * allowed.
  */
-export function skewAgainst(
+export function skewViolation(
   { part, on, to }: { readonly part: string; readonly on: string; readonly to: string },
   { apiServers, kubelets }: RunningVersions,
 ): string | undefined {
   const wanted = minorNumber(to);
-  const isBad = ({ version }: RunningPart) =>
+  const isBad = ({ version }: RunningComponent) =>
     part === 'kube-apiserver' ? Math.abs(minorNumber(version) - wanted) > 1 : minorNumber(version) < wanted;
   const server = apiServers.find((one) => (part !== 'kube-apiserver' || one.name !== on) && isBad(one));
   if (server !== undefined) return `the API server on ${server.name} runs ${server.version}`;
   if (part !== 'kube-apiserver') return undefined;
   const newer = kubelets.find(({ version }) => minorNumber(version) > wanted);
   if (newer !== undefined) return `the kubelet on ${newer.name} is newer: ${newer.version}`;
-  const old = kubelets.find(({ version }) => minorNumber(version) < wanted - kubeletsBehind);
+  const old = kubelets.find(({ version }) => minorNumber(version) < wanted - maxKubeletSkew);
   return (
-    old && `the kubelet on ${old.name} runs ${old.version}, and may lag by at most ${kubeletsBehind} minor versions`
+    old && `the kubelet on ${old.name} runs ${old.version}, and may lag by at most ${maxKubeletSkew} minor versions`
   );
 }
 
-const tooFarApart = defineFault<{ part: string; on: string; to: string; reason: string }>('agent/kubernetes-skew', {
+const skewViolated = defineFault<{ part: string; on: string; to: string; reason: string }>('agent/kubernetes-skew', {
   kind: 'operator',
   exitCode: 3,
   title: ({ part, on, to, reason }) =>
@@ -87,6 +87,6 @@ export function ensureSkew(
   what: { readonly part: string; readonly on: string; readonly to: string },
   running: RunningVersions,
 ): void {
-  const reason = skewAgainst(what, running);
-  if (reason !== undefined) throw tooFarApart({ ...what, reason });
+  const reason = skewViolation(what, running);
+  if (reason !== undefined) throw skewViolated({ ...what, reason });
 }

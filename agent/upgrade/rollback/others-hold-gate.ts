@@ -1,18 +1,18 @@
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
-import { onlyControlPlane, reasonNotToStop } from '../../disruption/gates/etcd-majority-gate.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
+import { onlyControlPlane, quorumBlocker } from '../../disruption/gates/etcd-majority-gate.ts';
 
 /**
  * Requires the other control planes to have etcd quorum on their own. Unlike before an upgrade, this machine's member
  * may be unhealthy, which may be the reason for the rollback. `askOthers` is absent if there are no other control
  * planes.
  */
-export const othersHoldGate = ({
+export const remainingQuorumGate = ({
   name,
   askOthers,
   outageBecause,
-}: Pick<Allowances, 'outageBecause'> & {
+}: Pick<DisruptionPolicy, 'outageBecause'> & {
   readonly name: string;
   readonly askOthers: ((signal: AbortSignal) => Promise<EtcdCluster>) | undefined;
 }): Gate => ({
@@ -26,7 +26,7 @@ export const othersHoldGate = ({
       return { kind: 'pass', overridden: [{ check: 'etcd-majority', says, reason: outageBecause }] };
     }
     const cluster = await askOthers(signal);
-    const refusal = reasonNotToStop(cluster.members.length === 0 ? cluster : { ...cluster, problems: [] }, name);
+    const refusal = quorumBlocker(cluster.members.length === 0 ? cluster : { ...cluster, problems: [] }, name);
     return refusal === undefined ? pass : wait(refusal.reason);
   },
 });

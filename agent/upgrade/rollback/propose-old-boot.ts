@@ -4,20 +4,20 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import { bootFromMenu } from '../../../rack/power/boot-from-menu.ts';
-import { switchOff } from '../../../rack/power/switch-off.ts';
+import { powerOffStep } from '../../../rack/power/switch-off.ts';
 import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
-import { systemBefore } from '../talos/steps/upgrade-past.ts';
-import { notFromOutside, silentGate } from './silent-gate.ts';
+import { versionBeforeUpgrade } from '../talos/steps/upgrade-past.ts';
+import { bootMenuUnavailable, unreachableGate } from './silent-gate.ts';
 
 /**
  * Plans the recovery of a machine that did not return from its upgrade: power off, power on, and select the previous
  * version in the boot menu. Returns `undefined` if the machine is reachable. `gates` are additional gates for the
  * power-off. Fault `agent/no-boot-menu`.
  */
-export async function proposeOldBoot(
+export async function proposeBootMenu(
   rack: OpenRack,
   entry: MachineSpec,
   { approval, gates }: { readonly approval: Approval; readonly gates: readonly Gate[] },
@@ -28,15 +28,15 @@ export async function proposeOldBoot(
   const find = machineFinder({ spec, ...rack.watch });
   const answers = (signal: AbortSignal) => find(entry, signal).then(Boolean, () => false);
   if (await answers(rack.options.stop)) return undefined;
-  const wanted = systemBefore(rack.journal, name);
+  const wanted = versionBeforeUpgrade(rack.journal, name);
   if (wanted === undefined)
-    throw notFromOutside({ name, why: 'the local journal has no unfinished upgrade of this machine' });
+    throw bootMenuUnavailable({ name, why: 'the local journal has no unfinished upgrade of this machine' });
   const power = await rack.power(entry);
   const { followConsole } = power ?? {};
   if (power === undefined || followConsole === undefined)
-    throw notFromOutside({ name, why: 'the rack file names no BMC with a serial console for it' });
-  const silent = silentGate(name, { kube: rack.cluster.kube, answers });
-  const off = switchOff({ name, power, how: 'hard', after: [], clock, gates: [...gates, silent] });
+    throw bootMenuUnavailable({ name, why: 'the rack file names no BMC with a serial console for it' });
+  const unreachable = unreachableGate(name, { kube: rack.cluster.kube, answers });
+  const off = powerOffStep({ name, power, how: 'hard', after: [], clock, gates: [...gates, unreachable] });
   const plan: Plan = [
     off,
     {

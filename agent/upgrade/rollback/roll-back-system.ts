@@ -8,9 +8,9 @@ import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { rollbackStepId } from '../../../rack/memory/machine-past.ts';
 import { readBootEntries } from '../../../talos/index.ts';
-import { handOver } from '../../disruption/forfeit-leadership.ts';
+import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
 
-const sameAgain = defineFault<{ name: string; runs: string }>('agent/rolled-back-in-vain', {
+const rollbackHadNoEffect = defineFault<{ name: string; runs: string }>('agent/rolled-back-in-vain', {
   kind: 'operator',
   exitCode: 7,
   title: ({ name, runs }) => `${name} was rolled back and rebooted, but still boots ${runs}`,
@@ -20,27 +20,27 @@ const sameAgain = defineFault<{ name: string; runs: string }>('agent/rolled-back
 });
 
 /** What the step's check passes to its gates and to `apply`. */
-export interface SystemToLeave {
+export interface RollbackState {
   readonly observation: TalosObservation;
   /** The other boot entry is already the default, so only a reboot is needed. */
   readonly isSwitched: boolean;
 }
 
-export interface RollBackSystem {
+export interface RollBackTalosOptions {
   readonly entry: MachineSpec;
   readonly after: readonly string[];
   readonly find: FindMachine;
   readonly talos: ClusterAccess['talos'];
-  readonly gates: readonly Gate<SystemToLeave>[];
+  readonly gates: readonly Gate<RollbackState>[];
 }
 
 /**
  * Switches the machine from its default boot entry to the other one. This rolls back an upgrade. If the previous
  * version was selected in the boot menu, it makes that entry the default, which Talos never does by itself.
  */
-export function rollBackSystem({ entry, after, find, talos, gates }: RollBackSystem): Step {
+export function rollBackTalos({ entry, after, find, talos, gates }: RollBackTalosOptions): Step {
   const { name, role } = entry;
-  return defineStep<SystemToLeave>({
+  return defineStep<RollbackState>({
     id: rollbackStepId(name),
     title: `Roll back ${name} to the previous Talos version`,
     machine: name,
@@ -54,15 +54,16 @@ export function rollBackSystem({ entry, after, find, talos, gates }: RollBackSys
       if (mode === 'maintenance') return blocked('is in maintenance mode and not running from its disk');
       if (stage === 'rebooting') return blocked(stage);
       const { booted, next = '' } = await talos(entry, (client) => readBootEntries(client, { signal }));
-      const told = past.uncertain ? past.memory : undefined;
+      const recorded = past.uncertain ? past.memory : undefined;
       const isSame = (one: string | undefined, other = '') => one?.toLowerCase() === other.toLowerCase();
-      if (told !== undefined && told['bootMark'] !== bootMark) {
+      if (recorded !== undefined && recorded['bootMark'] !== bootMark) {
         // Without UEFI there are no boot entries, so compare versions instead.
-        const isThere = told['away'] === '' ? version !== told['version'] : !isSame(next, told['away']);
-        if (isThere && (told['away'] === '' || !isSame(booted, told['away']))) return done;
-        throw sameAgain({ name, runs: booted ?? version });
+        const isRolledBack =
+          recorded['away'] === '' ? version !== recorded['version'] : !isSame(next, recorded['away']);
+        if (isRolledBack && (recorded['away'] === '' || !isSame(booted, recorded['away']))) return done;
+        throw rollbackHadNoEffect({ name, runs: booted ?? version });
       }
-      const away = told?.['away'] ?? next;
+      const away = recorded?.['away'] ?? next;
       return todo(`runs ${booted ?? version}; its default boot entry is ${next === '' ? 'the same' : next}`, {
         // If an earlier run switched the entry and ended before the reboot, a second rollback would switch it back.
         found: { observation, isSwitched: away !== '' && !isSame(next, away) },
@@ -72,7 +73,7 @@ export function rollBackSystem({ entry, after, find, talos, gates }: RollBackSys
     },
     apply: ({ isSwitched }, signal) =>
       talos(entry, async (client) => {
-        if (role === 'controlplane') await handOver(client, signal);
+        if (role === 'controlplane') await forfeitEtcdLeadership(client, signal);
         if (isSwitched) await client.reboot('DEFAULT', { signal });
         else await client.rollback({ signal });
       }),

@@ -8,33 +8,33 @@ import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
 import { rollbackStepId, upgradeStepId } from '../../../rack/memory/machine-past.ts';
-import { type Approval, askApproval } from '../../../rack/run/approve-plan.ts';
+import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import { readBootEntries } from '../../../talos/index.ts';
-import { cordonForUpgrade, uncordonAfterUpgrade } from '../../disruption/cordon.ts';
+import { cordonNode, uncordonNode } from '../../disruption/cordon.ts';
 import { drainNode } from '../../disruption/drain/drain-node.ts';
-import type { Allowances } from '../../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
 import { drbdGate } from '../../disruption/gates/drbd-gate.ts';
-import { neighboursGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
-import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
-import { settleUpgrade } from '../../disruption/wait-healthy.ts';
-import { isKubernetesThere } from '../../disruption/without-kubernetes.ts';
-import { giveBackCordons } from '../give-back-cordons.ts';
-import { lookAtSystems } from '../talos/look-at-systems.ts';
+import { nodesReadyGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
+import { checkVolumesAfterReboot } from '../../disruption/volumes/volumes-after-return.ts';
+import { waitHealthy } from '../../disruption/wait-healthy.ts';
+import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
+import { uncordonOnExit } from '../give-back-cordons.ts';
+import { inspectMachines } from '../talos/look-at-systems.ts';
 import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-site.ts';
-import { othersHoldGate } from './others-hold-gate.ts';
-import { proposeOldBoot } from './propose-old-boot.ts';
-import { rollBackSystem } from './roll-back-system.ts';
+import { remainingQuorumGate } from './others-hold-gate.ts';
+import { proposeBootMenu } from './propose-old-boot.ts';
+import { rollBackTalos } from './roll-back-system.ts';
 
-export interface RollbackOptions extends RackOptions, Allowances {
+export interface RollbackOptions extends RackOptions, DisruptionPolicy {
   /** The machine's name in the rack file. */
   readonly machine: string;
   /** `--boot-menu`: the machine is unreachable, so select the previous version in its boot menu first. */
-  readonly isByMenu: boolean;
+  readonly usesBootMenu: boolean;
   readonly approval: Approval;
   readonly answerTimeout: Millis;
 }
@@ -43,7 +43,7 @@ export interface RollbackOptions extends RackOptions, Allowances {
  * Rolls one machine back to the Talos version it had before its upgrade, and waits until it is healthy. Never throws.
  */
 export const runRollback = (given: RollbackOptions, ports: RackPorts): Promise<ExitCode> =>
-  runOnRack(given, ports, (options) => giveBackCordons(rollback(options)));
+  runOnRack(given, ports, (options) => uncordonOnExit(rollback(options)));
 
 const rollback = (options: RollbackOptions): RackJob => {
   const entry = ensureMachine(options.rackFile.spec, options.machine);
@@ -51,19 +51,19 @@ const rollback = (options: RollbackOptions): RackJob => {
   return {
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
-      return rollbackPlan(rack, entry, options, { isBack: false, isKubeThere: true });
+      return rollbackPlan(rack, entry, options, { isBack: false, isKubeReachable: true });
     },
     async work(rack) {
-      const first = options.isByMenu
-        ? await proposeOldBoot(rack, entry, { approval: options.approval, gates: etcdGates(rack, entry, options) })
+      const first = options.usesBootMenu
+        ? await proposeBootMenu(rack, entry, { approval: options.approval, gates: etcdGates(rack, entry, options) })
         : undefined;
       const booted = first && (await runProposal(rack, first));
       if (booted !== undefined && booted.kind !== 'done') return booted;
       const looked = { only: [name], answerTimeout: options.answerTimeout };
-      const seen = await lookAtSystems(rack, looked);
+      const seen = await inspectMachines(rack, looked);
       if ('early' in seen) return seen.early;
-      const isBack = await bootsOldSystem(rack, entry);
-      const plan = rollbackPlan(rack, entry, options, { isBack, isKubeThere: await isKubernetesThere(rack) });
+      const isBack = await defaultsToPreviousVersion(rack, entry);
+      const plan = rollbackPlan(rack, entry, options, { isBack, isKubeReachable: await isKubernetesReachable(rack) });
       const spec = { ...options.rackFile.spec, machines: [entry] };
       const viewed = { spec, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() };
       const view = { ...(await viewPlan(viewed, plan)), estimatedMinutes: estimatePlan(plan) };
@@ -72,7 +72,7 @@ const rollback = (options: RollbackOptions): RackJob => {
         async ask() {
           const past = rack.journal.pastOf(rollbackStepId(name));
           if (past.uncertain) return;
-          const by = await askApproval(view, [], options.approval);
+          const by = await requestApproval(view, [], options.approval);
           if (past.confirmed) await rack.memory.allowRollback(name, `rolled back again, approved by ${by}`);
         },
         assumed: undefined,
@@ -80,57 +80,64 @@ const rollback = (options: RollbackOptions): RackJob => {
         done: name,
       });
       if (outcome.kind !== 'done') return outcome;
-      const now = await lookAtSystems(rack, looked);
+      const now = await inspectMachines(rack, looked);
       return 'early' in now ? now.early : { kind: 'done', what: await describeNow(rack, now) };
     },
   };
 };
 
-function etcdGates({ cluster, options }: OpenRack, { name, role }: MachineSpec, policy: Allowances): readonly Gate[] {
+function etcdGates(
+  { cluster, options }: OpenRack,
+  { name, role }: MachineSpec,
+  policy: DisruptionPolicy,
+): readonly Gate[] {
   const others = options.rackFile.spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
   const askOthers = others.length === 0 ? undefined : (signal: AbortSignal) => cluster.etcdCluster(others, signal);
-  return role === 'controlplane' ? [othersHoldGate({ name, askOthers, outageBecause: policy.outageBecause })] : [];
+  return role === 'controlplane' ? [remainingQuorumGate({ name, askOthers, outageBecause: policy.outageBecause })] : [];
 }
 
 function rollbackPlan(
   rack: OpenRack,
   entry: MachineSpec,
-  policy: Allowances,
-  { isKubeThere, isBack }: { readonly isKubeThere: boolean; readonly isBack: boolean },
+  policy: DisruptionPolicy,
+  { isKubeReachable, isBack }: { readonly isKubeReachable: boolean; readonly isBack: boolean },
 ): Plan {
   const { name } = entry;
   const deps = upgradeDeps(rack);
   const { spec, cluster, claim, find, clock } = deps;
   const { kube, talos } = cluster;
-  const open = (after: readonly string[]) => {
-    const settle = settleUpgrade(entry, deps, { after });
-    const uncordon = uncordonAfterUpgrade(name, kube, [settle.id], { isRepaired: true });
-    return [settle, uncordon, ...volumesAfterReturn(name, { spec, kube }, [uncordon.id])];
+  const returnToService = (after: readonly string[]) => {
+    const settle = waitHealthy(entry, deps, { after });
+    const uncordon = uncordonNode(name, kube, [settle.id], { isRepaired: true });
+    return [settle, uncordon, ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id])];
   };
-  if (isBack) return open([]);
+  if (isBack) return returnToService([]);
   const before: Step[] = [];
-  if (isKubeThere) {
-    const cordon = cordonForUpgrade(name, kube, [claim.step.id]);
-    before.push(claim.step, cordon, drainIfAlive(drainNode(name, kube, [cordon.id]), name, deps));
+  if (isKubeReachable) {
+    const cordon = cordonNode(name, kube, [claim.step.id]);
+    before.push(claim.step, cordon, drainIfReady(drainNode(name, kube, [cordon.id]), name, deps));
   }
-  const inKubernetes = isKubeThere
-    ? [drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause }), neighboursGate([name], kube), claim.gate]
+  const inKubernetes = isKubeReachable
+    ? [drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause }), nodesReadyGate([name], kube), claim.gate]
     : [];
-  const back = rollBackSystem({
+  const back = rollBackTalos({
     entry,
     talos,
     find,
     after: before.slice(-1).map(({ id }) => id),
     gates: [...inKubernetes, ...etcdGates(rack, entry, policy)],
   });
-  return [...before, back, ...open([back.id])];
+  return [...before, back, ...returnToService([back.id])];
 }
 
 /**
  * Whether the previous version is already the default boot entry, set by Talos or by an interrupted rollback. Another
  * rollback would then select the broken version.
  */
-async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: MachineSpec): Promise<boolean> {
+async function defaultsToPreviousVersion(
+  { cluster, journal, options }: OpenRack,
+  entry: MachineSpec,
+): Promise<boolean> {
   const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
   const isUnderWay = journal.pastOf(rollbackStepId(entry.name)).uncertain;
   const before = journal.pastOf(upgradeStepId(entry.name)).memory?.['entry'];
@@ -138,7 +145,7 @@ async function bootsOldSystem({ cluster, journal, options }: OpenRack, entry: Ma
 }
 
 /** Skips the drain of a NotReady node, whose pods would never terminate. */
-const drainIfAlive = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 'cluster'>): Step => ({
+const drainIfReady = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 'cluster'>): Step => ({
   ...drain,
   check: async (past, signal) => {
     const node = await cluster.kube((client) => client.get('v1', 'Node', name, undefined, signal));
@@ -149,16 +156,16 @@ const drainIfAlive = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 
 /** Describes the version and default boot entry that the machine reports. */
 async function describeNow(
   { cluster, options }: OpenRack,
-  seen: Exclude<Awaited<ReturnType<typeof lookAtSystems>>, { early: unknown }>,
+  seen: Exclude<Awaited<ReturnType<typeof inspectMachines>>, { early: unknown }>,
 ): Promise<string> {
   const [machine] = seen;
   if (machine === undefined) return 'nothing';
   const { entry, observation } = machine;
   const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
   const target = upgradeTarget(options.rackFile.spec);
-  const wish = runsTarget(observation, target)
+  const warning = runsTarget(observation, target)
     ? ''
     : `. The rack file still specifies ${systemName(target)}: revert talos.version, or the next upgrade will install it again`;
   const boots = next === undefined ? '' : `; its default boot entry is ${next}`;
-  return `${entry.name} runs Talos ${systemName(systemOf(observation))}${boots}${wish}`;
+  return `${entry.name} runs Talos ${systemName(systemOf(observation))}${boots}${warning}`;
 }

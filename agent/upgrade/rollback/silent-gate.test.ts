@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../cluster/index.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { silentGate } from './silent-gate.ts';
+import { unreachableGate } from './silent-gate.ts';
 
 const nodeIs = (status: string): UseKube => {
   const node = { kind: 'Node', metadata: { name: 'a' }, status: { conditions: [{ type: 'Ready', status }] } };
@@ -9,7 +9,7 @@ const nodeIs = (status: string): UseKube => {
 };
 const away: UseKube = () => Promise.reject(new Error('no route'));
 
-describe('silentGate', () => {
+describe('unreachableGate', () => {
   it.each([
     ['stops when Talos is reachable', nodeIs('Unknown'), true, 'stop'],
     ['stops when only Kubernetes reports the node Ready', nodeIs('True'), false, 'stop'],
@@ -17,7 +17,7 @@ describe('silentGate', () => {
     ['passes when Talos is unreachable and the node is NotReady', nodeIs('Unknown'), false, 'pass'],
     ['passes when both Talos and Kubernetes are unreachable', away, false, 'pass'],
   ])('%s', async (_, kube, isHeard, kind) => {
-    const gate = silentGate('a', { kube, answers: async () => isHeard });
+    const gate = unreachableGate('a', { kube, answers: async () => isHeard });
     expect(await gate.check(undefined, new AbortController().signal)).toMatchObject({ kind });
   });
 });

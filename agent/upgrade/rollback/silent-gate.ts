@@ -3,7 +3,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 
-export const notFromOutside = defineFault<{ name: string; why: string }>('agent/no-boot-menu', {
+export const bootMenuUnavailable = defineFault<{ name: string; why: string }>('agent/no-boot-menu', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name, why }) => `Cannot roll back ${name} through its boot menu: ${why}`,
@@ -15,7 +15,7 @@ export const notFromOutside = defineFault<{ name: string; why: string }>('agent/
  * Requires the machine to be still unreachable before its power is cut, because a slow boot may finish while the
  * operator reads the plan. Fault `agent/no-boot-menu`.
  */
-export const silentGate = (
+export const unreachableGate = (
   name: string,
   { kube, answers }: { readonly kube: UseKube; readonly answers: (signal: AbortSignal) => Promise<boolean> },
 ): Gate => ({
@@ -25,7 +25,7 @@ export const silentGate = (
   async check(_found, signal) {
     // Kubernetes may be down because this machine is.
     const node = await kube((client) => client.get('v1', 'Node', name, undefined, signal)).catch(() => undefined);
-    const lives = (node !== undefined && nodeReadiness(node).kind === 'ready') || (await answers(signal));
-    return lives ? stop(notFromOutside({ name, why: 'it is reachable again, or its node is Ready' })) : pass;
+    const isAlive = (node !== undefined && nodeReadiness(node).kind === 'ready') || (await answers(signal));
+    return isAlive ? stop(bootMenuUnavailable({ name, why: 'it is reachable again, or its node is Ready' })) : pass;
   },
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { type Waves, wavesOf } from './upgrade-pace.ts';
+import { type BatchOptions, batchesOf } from './upgrade-pace.ts';
 
 const named = (name: string) => ({ name, role: name.startsWith('cp') ? 'controlplane' : 'worker' }) as MachineSpec;
 const machines = ['cp-1', 'cp-2', 'w-1', 'w-2', 'w-3', 'w-4', 'w-5'].map(named);
-const waves = (more: Partial<Waves>, all = machines) =>
-  wavesOf(all, {
+const waves = (more: Partial<BatchOptions>, all = machines) =>
+  batchesOf(all, {
     canary: undefined,
     workers: { count: 1 },
     allWorkers: 5,
@@ -14,7 +14,7 @@ const waves = (more: Partial<Waves>, all = machines) =>
     ...more,
   }).map((wave) => wave.map(({ name }) => name).join('+'));
 
-describe('wavesOf', () => {
+describe('batchesOf', () => {
   it('upgrades one machine at a time by default', () => {
     expect(waves({})).toEqual(machines.map(({ name }) => name));
   });

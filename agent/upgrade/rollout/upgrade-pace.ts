@@ -15,7 +15,7 @@ export interface UpgradePace {
   readonly window: TimeWindow | undefined;
 }
 
-export interface Waves extends Pick<UpgradePace, 'canary' | 'workers'> {
+export interface BatchOptions extends Pick<UpgradePace, 'canary' | 'workers'> {
   /** The number of workers in the cluster, which is the base of a percentage. */
   readonly allWorkers: number;
   /** Machines that an earlier run left unfinished. */
@@ -29,18 +29,21 @@ export interface Waves extends Pick<UpgradePace, 'canary' | 'workers'> {
  * each machine that may hold volume replicas go alone, because their gate results would not hold once another machine
  * has gone down.
  */
-export function wavesOf(machines: readonly MachineSpec[], waves: Waves): readonly (readonly MachineSpec[])[] {
+export function batchesOf(
+  machines: readonly MachineSpec[],
+  options: BatchOptions,
+): readonly (readonly MachineSpec[])[] {
   // Unfinished machines go first, regardless of the current flags and etcd leader: a failed one must stop the run
   // before another is touched.
   const { begun = [], rest = [] } = Object.groupBy(machines, ({ name }) =>
-    waves.begun.includes(name) ? 'begun' : 'rest',
+    options.begun.includes(name) ? 'begun' : 'rest',
   );
-  return [...inWaves(begun, waves), ...inWaves(rest, waves)];
+  return [...inBatches(begun, options), ...inBatches(rest, options)];
 }
 
-function inWaves(
+function inBatches(
   machines: readonly MachineSpec[],
-  { canary, workers, allWorkers, isAlone }: Waves,
+  { canary, workers, allWorkers, isAlone }: BatchOptions,
 ): readonly (readonly MachineSpec[])[] {
   const limit = 'count' in workers ? workers.count : Math.max(1, Math.floor((allWorkers * workers.percent) / 100));
   const first = machines.filter(({ name }) => name === canary);

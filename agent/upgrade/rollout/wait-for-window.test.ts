@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isInWindow, parseWindow } from '../../../core/values/time-window.ts';
-import { waitForWindow } from './wait-for-window.ts';
+import { waitForMaintenanceWindow } from './wait-for-window.ts';
 
 const at = (hour: number, minute: number) => new Date(2026, 11, 17, hour, minute);
 const night = { from: 22 * 60, to: 4 * 60 };
@@ -21,7 +21,7 @@ describe('a maintenance window', () => {
 
   it('blocks a machine that has not started, but not one that has', async () => {
     const step = (isBegun: boolean) =>
-      waitForWindow({
+      waitForMaintenanceWindow({
         name: 'w-1',
         after: [],
         window: night,

@@ -1,9 +1,9 @@
 import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { isInWindow, type TimeWindow, timeText } from '../../../core/values/time-window.ts';
+import { formatTimeOfDay, isInWindow, type TimeWindow } from '../../../core/values/time-window.ts';
 
-export interface WaitForWindow {
+export interface MaintenanceWindowOptions {
   readonly name: string;
   readonly after: readonly string[];
   readonly window: TimeWindow;
@@ -13,8 +13,8 @@ export interface WaitForWindow {
 }
 
 /** Waits for the maintenance window before a machine starts. A machine that is already in progress continues. */
-export function waitForWindow({ name, after, window, clock, isBegun }: WaitForWindow): Step {
-  const [from, to] = [timeText(window.from), timeText(window.to)];
+export function waitForMaintenanceWindow({ name, after, window, clock, isBegun }: MaintenanceWindowOptions): Step {
+  const [from, to] = [formatTimeOfDay(window.from), formatTimeOfDay(window.to)];
   return {
     id: `window/${name}`,
     title: `Wait for the maintenance window (${from} to ${to}) for ${name}`,

@@ -3,7 +3,7 @@ import { blocked, done, type Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
-import { fewAtOnce } from '../../../rack/machines/few-at-once.ts';
+import { limitConcurrency } from '../../../rack/machines/few-at-once.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
@@ -11,7 +11,7 @@ import { etcdLeader } from './etcd-leader.ts';
 import { upgradeOrder } from './upgrade-order.ts';
 
 /** A machine of the cluster and its observed state. */
-export interface SeenMachine {
+export interface ObservedMachine {
   readonly entry: MachineSpec;
   readonly observation: TalosObservation;
 }
@@ -20,13 +20,13 @@ export interface SeenMachine {
  * Reads the Talos version of the selected machines and returns them in upgrade order. Returns the run's outcome instead
  * if one is unreachable.
  */
-export async function lookAtSystems(
+export async function inspectMachines(
   rack: OpenRack,
   { only, answerTimeout: timeout }: { readonly only: readonly string[]; readonly answerTimeout: Millis },
-): Promise<readonly SeenMachine[] | { readonly early: RunOutcome }> {
+): Promise<readonly ObservedMachine[] | { readonly early: RunOutcome }> {
   const seen = new Map<string, TalosObservation>();
   const machines = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
-  const early = outcomeOf(await rack.execute(answerPlan(rack, seen, { machines, timeout })));
+  const early = outcomeOf(await rack.execute(inspectPlan(rack, seen, { machines, timeout })));
   if (early !== undefined) return { early };
   return machines.flatMap((entry) => {
     const observation = seen.get(entry.name);
@@ -35,13 +35,13 @@ export async function lookAtSystems(
 }
 
 /** Steps that read each machine's state into `seen`. */
-function answerPlan(
+function inspectPlan(
   { watch, options }: OpenRack,
   seen: Map<string, TalosObservation>,
   { machines, timeout }: { readonly machines: readonly MachineSpec[]; readonly timeout: Millis },
 ): Plan {
   const find = machineFinder({ spec: options.rackFile.spec, ...watch });
-  const inTurn = fewAtOnce();
+  const inTurn = limitConcurrency();
   return machines.map((entry) => ({
     id: `answer/${entry.name}`,
     title: `Read the Talos version of ${entry.name}`,

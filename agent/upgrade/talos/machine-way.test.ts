@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
-import { askGates, pass } from '../../../core/plan/gate.ts';
+import { evaluateGates, pass } from '../../../core/plan/gate.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
-import { noAnswer } from '../../../rack/machines/machine-faults.ts';
+import { machineUnreachable } from '../../../rack/machines/machine-faults.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
-import { wayOf } from './machine-way.ts';
+import { upgradeStepsFor } from './machine-way.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
 
 const entry = spec.machines[0]!;
@@ -15,9 +15,9 @@ const { signal } = new AbortController();
 const entries = { booted: 'Talos-v1.13.9.efi', next: 'Talos-v1.13.10.efi' };
 
 /** The steps that upgrade cp-1 from v1.13.8 to v1.13.9, with `see` as its observed state. */
-function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
+function stepsFor(see: () => Partial<TalosObservation>, more: object = {}) {
   const clock = new VirtualClock();
-  const frozen: string[] = [];
+  const failures: string[] = [];
   const deps = {
     spec,
     clock,
@@ -26,51 +26,55 @@ function wayFor(see: () => Partial<TalosObservation>, more: object = {}) {
     target: { version: 'v1.13.9', image: '' },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
     isBegun: () => true,
-    keepEvidence: async (_entry: unknown, why: string) => void frozen.push(why),
+    recordFailure: async (_entry: unknown, why: string) => void failures.push(why),
     ...more,
   } as unknown as UpgradeDeps;
-  const way = wayOf(entry, deps, defaultPolicy(), { after: [], beside: [entry.name] });
-  const step = (kind: string) => way.find(({ id }) => id === `${kind}/${entry.name}`)!;
+  const steps = upgradeStepsFor(entry, deps, defaultPolicy(), { after: [], beside: [entry.name] });
+  const step = (kind: string) => steps.find(({ id }) => id === `${kind}/${entry.name}`)!;
   const ask = (kind: string, gate: string) =>
-    askGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], undefined, signal);
-  return { clock, frozen, step, ask };
+    evaluateGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], undefined, signal);
+  return { clock, frozen: failures, step, ask };
 }
 
 describe.each(['mend', 'settle'])('the %s step, after the new version has responded', (kind) => {
   it('fails for a healthy machine that fell back to the previous version (talm#175)', async () => {
-    const { step, frozen } = wayFor(() => ({}));
+    const { step, frozen: failures } = stepsFor(() => ({}));
     await expect(step(kind).check(never, signal)).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
-    expect(frozen).toHaveLength(1);
+    expect(failures).toHaveLength(1);
   });
 
   it('marks an unreachable machine as failed before the step times out', async () => {
-    const { step, clock, frozen } = wayFor(() => {
-      throw noAnswer({ name: entry.name, silent: [entry.address], reasons: [] });
+    const {
+      step,
+      clock,
+      frozen: failures,
+    } = stepsFor(() => {
+      throw machineUnreachable({ name: entry.name, silent: [entry.address], reasons: [] });
     });
     await expect(step(kind).check(never, signal)).rejects.toMatchObject({ kind: 'environment' });
     await clock.sleep(minutes(26));
     await expect(step(kind).check(never, signal)).rejects.toMatchObject({ code: 'agent/not-back', exitCode: 7 });
-    expect([frozen.length, step(kind).timeout > minutes(26)]).toEqual([1, true]);
+    expect([failures.length, step(kind).timeout > minutes(26)]).toEqual([1, true]);
   });
 });
 
 describe('the upgrade steps of a machine', () => {
   it('report no fallback in a dry run for a machine that has not started', async () => {
-    const { step, frozen } = wayFor(() => ({ stage: 'booting' }), { isBegun: () => false });
-    expect([(await step('settle').check(never, signal)).kind, frozen]).toEqual(['blocked', []]);
+    const { step, frozen: failures } = stepsFor(() => ({ stage: 'booting' }), { isBegun: () => false });
+    expect([(await step('settle').check(never, signal)).kind, failures]).toEqual(['blocked', []]);
   });
 
   it('do not cordon a node that Talos reports as not ready', async () => {
-    const { ask } = wayFor(() => ({ unmetConditions: ['time: time is not synced'] }));
+    const { ask } = stepsFor(() => ({ unmetConditions: ['time: time is not synced'] }));
     expect(await ask('cordon', 'machine-well')).toEqual({
       kind: 'wait',
       reason: 'cp-1 is waiting for time: time is not synced',
     });
-    expect(await wayFor(() => ({ unmetConditions: [] })).ask('cordon', 'machine-well')).toMatchObject(pass);
+    expect(await stepsFor(() => ({ unmetConditions: [] })).ask('cordon', 'machine-well')).toMatchObject(pass);
   });
 
   it('do not uncordon a node whose default boot entry is not the running one', async () => {
-    const { ask } = wayFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
+    const { ask } = stepsFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
     expect(await ask('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
   });
 
@@ -80,10 +84,10 @@ describe('the upgrade steps of a machine', () => {
     {
       what: 'do not reboot a machine when LINSTOR no longer reports its replicas',
       isHealthy: true,
-      isBlind: true,
+      isWakeOnly: true,
       calls: ['write'],
     },
-  ])('$what after the image is written', async ({ isHealthy, isBlind = false, calls }) => {
+  ])('$what after the image is written', async ({ isHealthy, isWakeOnly = false, calls }) => {
     const called: string[] = [];
     const client = {
       lifecycleUpgrade: async () => void called.push('write'),
@@ -95,11 +99,11 @@ describe('the upgrade steps of a machine', () => {
       isHealthy: hostname !== 'cp-3' || isHealthy,
     }));
     const kube = {
-      list: async () => (isBlind ? [{ metadata: { name: 'linstor-controller' } }] : []),
+      list: async () => (isWakeOnly ? [{ metadata: { name: 'linstor-controller' } }] : []),
       askService: async () => [],
       get: async () => undefined,
     };
-    const { step } = wayFor(() => ({}), {
+    const { step } = stepsFor(() => ({}), {
       cluster: {
         talos: (_entry: unknown, use: (one: unknown) => unknown) => use(client),
         kube: (use: (one: unknown) => unknown) => use(kube),

@@ -2,87 +2,97 @@ import { type Gate, pass } from '../../../core/plan/gate.ts';
 import { done, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { mendSettings } from '../../../installer/steps/mend-settings.ts';
+import { fixKnownIssues } from '../../../installer/steps/mend-settings.ts';
 import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
 import { runsTarget } from '../../../rack/machines/upgrade-target.ts';
 import { readBootEntries } from '../../../talos/index.ts';
-import { markBegun } from '../../disruption/begun-mark.ts';
-import { cordonStepId, uncordonAfterUpgrade } from '../../disruption/cordon.ts';
-import { emptyMachine } from '../../disruption/cordon-and-drain.ts';
-import { apiSurvivesGates } from '../../disruption/gates/api-survives-gate.ts';
+import { markUpgradeStarted } from '../../disruption/begun-mark.ts';
+import { cordonStepId, uncordonNode } from '../../disruption/cordon.ts';
+import { cordonAndDrain } from '../../disruption/cordon-and-drain.ts';
+import { apiAvailabilityGates } from '../../disruption/gates/api-survives-gate.ts';
 import { bootEntryGate } from '../../disruption/gates/boot-entry-gate.ts';
-import { goingDownGates } from '../../disruption/gates/going-down-gates.ts';
-import { volumesAfterReturn } from '../../disruption/volumes/volumes-after-return.ts';
-import { settleUpgrade } from '../../disruption/wait-healthy.ts';
+import { shutdownGates } from '../../disruption/gates/going-down-gates.ts';
+import { checkVolumesAfterReboot } from '../../disruption/volumes/volumes-after-return.ts';
+import { waitHealthy } from '../../disruption/wait-healthy.ts';
 import type { UpgradePolicy } from '../upgrade-policy.ts';
 import { failedUpgradeGate } from './steps/failed-upgrade-gate.ts';
-import { machineWellGate } from './steps/machine-well-gate.ts';
-import { replaceSystem } from './steps/replace-system.ts';
-import { findOnNewSystem } from './steps/watch-return.ts';
+import { machineHealthyGate } from './steps/machine-well-gate.ts';
+import { upgradeMachine } from './steps/replace-system.ts';
+import { findOnNewVersion } from './steps/watch-return.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
 
 /** The upgrade steps of one machine, in sequence. `beside` lists all machines that go down together. */
-export function wayOf(
+export function upgradeStepsFor(
   entry: MachineSpec,
   deps: UpgradeDeps,
   policy: UpgradePolicy,
   { after, beside }: { readonly after: readonly string[]; readonly beside: readonly string[] },
 ): readonly Step[] {
   const { name } = entry;
-  const { spec, target, cluster, find, clock, askEtcd, keepEvidence, hasGoneBack } = deps;
+  const { spec, target, cluster, find, clock, askEtcd, recordFailure, hasGoneBack } = deps;
   const { kube, talos } = cluster;
   const gates = [
-    ...goingDownGates(entry, deps, policy, beside),
-    ...apiSurvivesGates(entry, deps),
+    ...shutdownGates(entry, deps, policy, beside),
+    ...apiAvailabilityGates(entry, deps),
     failedUpgradeGate(name, kube, policy),
   ];
   const lastGates = gates.filter(({ id }) => id === 'drbd' || id === 'etcd-majority');
   // A resumed run does not drain a machine that already runs the target version.
-  const unlessThere = (step: Step): Step => ({
+  const unlessUpgraded = (step: Step): Step => ({
     ...step,
     check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
   });
-  const emptied = emptyMachine(entry, deps, after, beside)
-    .map((step) => (step.id === cordonStepId(name) ? behind(machineWellGate(entry, deps), step) : step))
-    .map(unlessThere);
-  const empty = emptied.slice(-1).map(({ id }) => id);
-  const replace = replaceSystem({
+  const drained = cordonAndDrain(entry, deps, after, beside)
+    .map((step) => (step.id === cordonStepId(name) ? withGate(machineHealthyGate(entry, deps), step) : step))
+    .map(unlessUpgraded);
+  const afterDrain = drained.slice(-1).map(({ id }) => id);
+  const upgrade = upgradeMachine({
     entry,
     target,
     find,
     talos,
     clock,
-    keepEvidence,
+    recordFailure,
     hasGoneBack,
     gates,
     lastGates,
-    after: empty,
-    markBegun: (observation, signal) => kube((client) => markBegun(client, name, observation, signal)),
+    after: afterDrain,
+    markBegun: (observation, signal) => kube((client) => markUpgradeStarted(client, name, observation, signal)),
   });
-  const findUpgraded = findOnNewSystem({ entry, target, find, clock, keepEvidence }, deps.isBegun);
-  const mend = mendFor(entry, deps, { find: findUpgraded, after: [replace.id] });
-  const settle = settleUpgrade(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [mend.id] });
-  const uncordon = behind(
-    nextBootGate(entry, deps),
-    uncordonAfterUpgrade(name, kube, [settle.id], { isRepaired: true }),
-  );
-  return [...emptied, replace, mend, settle, uncordon, ...volumesAfterReturn(name, { spec, kube }, [uncordon.id])];
+  const findUpgraded = findOnNewVersion({ entry, target, find, clock, recordFailure }, deps.isBegun);
+  const adapt = adaptConfig(entry, deps, { find: findUpgraded, after: [upgrade.id] });
+  const settle = waitHealthy(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [adapt.id] });
+  const uncordon = withGate(nextBootGate(entry, deps), uncordonNode(name, kube, [settle.id], { isRepaired: true }));
+  return [
+    ...drained,
+    upgrade,
+    adapt,
+    settle,
+    uncordon,
+    ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id]),
+  ];
 }
 
-const behind = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
+const withGate = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
 
 /**
  * Adds config that a newer Talos needs and the previous one did not support, such as a network probe when there is no
  * gateway.
  */
-function mendFor(
+function adaptConfig(
   entry: MachineSpec,
-  { spec, cluster, keepConfig, tell }: UpgradeDeps,
+  { spec, cluster, recordConfig, tell }: UpgradeDeps,
   { find, after }: { readonly find: FindMachine; readonly after: readonly string[] },
 ): Step {
-  const mend = mendSettings({ spec: { ...spec, machines: [entry] }, after, talos: cluster.talos, keepConfig, tell });
+  const adapt = fixKnownIssues({
+    spec: { ...spec, machines: [entry] },
+    after,
+    talos: cluster.talos,
+    recordConfig,
+    tell,
+  });
   return {
-    ...mend,
+    ...adapt,
     id: `mend/${entry.name}`,
     title: `Adapt the machine config of ${entry.name} to the new Talos version`,
     machine: entry.name,
@@ -90,7 +100,7 @@ function mendFor(
     timeout: minutes(30),
     async check(past, signal) {
       await find(entry, signal);
-      return mend.check(past, signal);
+      return adapt.check(past, signal);
     },
   };
 }

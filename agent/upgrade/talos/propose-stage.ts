@@ -4,7 +4,7 @@ import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import type { SeenMachine } from './look-at-systems.ts';
+import type { ObservedMachine } from './look-at-systems.ts';
 import { stagePlan } from './upgrade-plan.ts';
 
 /**
@@ -13,7 +13,7 @@ import { stagePlan } from './upgrade-plan.ts';
  */
 export async function proposeStage(
   { options, watch, cluster }: OpenRack,
-  seen: readonly SeenMachine[],
+  seen: readonly ObservedMachine[],
 ): Promise<Proposal<undefined>> {
   const { spec } = options.rackFile;
   const target = upgradeTarget(spec);

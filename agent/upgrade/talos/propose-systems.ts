@@ -8,34 +8,34 @@ import {
   upgradeTarget,
 } from '../../../rack/machines/upgrade-target.ts';
 import { settingsAfter } from '../../../rack/memory/check-settings.ts';
-import { brokenOffAt } from '../../../rack/memory/last-started.ts';
-import { learnedMinutes } from '../../../rack/memory/learned-minutes.ts';
+import { interruptedMachine } from '../../../rack/memory/last-started.ts';
+import { measuredStepMinutes } from '../../../rack/memory/learned-minutes.ts';
 import { upgradeStepId } from '../../../rack/memory/machine-past.ts';
-import { askApproval } from '../../../rack/run/approve-plan.ts';
+import { requestApproval } from '../../../rack/run/approve-plan.ts';
 import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import { installedMachines } from '../../../rack/run/installed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { viewGates } from '../../../rack/run/view-gates.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { announceMoves } from '../../disruption/drain/announce-moves.ts';
-import { askCordoned } from '../../disruption/list-cordoned.ts';
-import { unseenReturns } from '../../disruption/volumes/volumes-after-return.ts';
-import { wavesOf } from '../rollout/upgrade-pace.ts';
+import { warnOfEvictions } from '../../disruption/drain/announce-moves.ts';
+import { listCordoned } from '../../disruption/list-cordoned.ts';
+import { pendingVolumeChecks } from '../../disruption/volumes/volumes-after-return.ts';
+import { batchesOf } from '../rollout/upgrade-pace.ts';
 import type { UpgradeOptions } from '../upgrade-options.ts';
-import { announceOutage } from './announce-outage.ts';
-import type { SeenMachine } from './look-at-systems.ts';
+import { warnOfOutage } from './announce-outage.ts';
+import type { ObservedMachine } from './look-at-systems.ts';
 import { ensureReleaseReady } from './release/ensure-release-ready.ts';
-import { ensureOneStep, isBehind } from './release/upgrade-path.ts';
+import { ensureDirectUpgrade, isBehind } from './release/upgrade-path.ts';
 import { hasGoneBack } from './steps/upgrade-past.ts';
 import { upgradePlan } from './upgrade-plan.ts';
 import { upgradeDeps } from './upgrade-site.ts';
 
 /** Plans the upgrade of machines to the rack file's Talos version, with its preconditions. */
-export async function proposeSystems(
+export async function proposeUpgrade(
   rack: OpenRack,
   options: UpgradeOptions,
-  seen: readonly SeenMachine[],
+  seen: readonly ObservedMachine[],
 ): Promise<Proposal<undefined>> {
   const { only, through } = options;
   const { spec } = options.rackFile;
@@ -44,38 +44,38 @@ export async function proposeSystems(
     // With `--through`, a machine that is ahead of an intermediate version is not downgraded to it.
     through === undefined ? !runsTarget(observation, target) : isBehind(observation, target),
   );
-  for (const { entry, observation } of behind) ensureOneStep(entry.name, observation.version, target.version);
+  for (const { entry, observation } of behind) ensureDirectUpgrade(entry.name, observation.version, target.version);
   // A machine that already runs the new version may still be cordoned by an interrupted run.
-  const cordoned = (await askCordoned(rack)).map(({ metadata }) => metadata.name);
+  const cordoned = (await listCordoned(rack)).map(({ metadata }) => metadata.name);
   const isSoakOpen = options.pace.soak > 0 && behind.length > 0;
   const unseen = [
-    ...unseenReturns(spec, rack.journal),
-    isSoakOpen ? brokenOffAt(rack.journal, upgradeStepId) : undefined,
+    ...pendingVolumeChecks(spec, rack.journal),
+    isSoakOpen ? interruptedMachine(rack.journal, upgradeStepId) : undefined,
   ];
-  const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
+  const isUnfinished = ({ entry: { name }, observation }: ObservedMachine) =>
     cordoned.includes(name) || (unseen.includes(name) && runsTarget(observation, target));
-  const going = seen.filter((one) => behind.includes(one) || isOpen(one));
-  const machines = going.map(({ entry }) => entry);
+  const pending = seen.filter((one) => behind.includes(one) || isUnfinished(one));
+  const machines = pending.map(({ entry }) => entry);
   // All machines already run the target, perhaps upgraded by other means: record it as the cluster's version.
-  if (machines.length === 0 && only.length === 0 && !options.readOnly) await keepSettings(rack, 'the machines');
-  const mayHaveDrbd = ({ observation: { image } }: SeenMachine) => image?.extensions.includes('drbd') ?? true;
-  const waves = wavesOf(machines, {
+  if (machines.length === 0 && only.length === 0 && !options.readOnly) await recordTalosVersion(rack, 'the machines');
+  const mayHaveDrbd = ({ observation: { image } }: ObservedMachine) => image?.extensions.includes('drbd') ?? true;
+  const batches = batchesOf(machines, {
     ...options.pace,
     allWorkers: installedMachines(rack, []).filter(({ role }) => role === 'worker').length,
-    begun: going
-      .filter((one) => isOpen(one) || rack.memory.upgradeOf(one.entry.name).isUncertain)
+    begun: pending
+      .filter((one) => isUnfinished(one) || rack.memory.upgradeOf(one.entry.name).isUncertain)
       .map(({ entry }) => entry.name),
-    isAlone: (name) => going.some((one) => one.entry.name === name && mayHaveDrbd(one)),
+    isAlone: (name) => pending.some((one) => one.entry.name === name && mayHaveDrbd(one)),
   });
-  const plan = upgradePlan(waves, upgradeDeps(rack), options);
+  const plan = upgradePlan(batches, upgradeDeps(rack), options);
   const view = await viewGates(rack, plan, await viewUpgrade(rack, { plan, seen, target }));
   const booting = behind.map(({ entry }) => entry);
   return {
     view,
     async ensureReady() {
       await ensureReleaseReady(rack, behind, target.version);
-      await announceMoves(rack, booting);
-      announceOutage(rack, booting, options);
+      await warnOfEvictions(rack, booting);
+      warnOfOutage(rack, booting, options);
       return undefined;
     },
     assumed: undefined,
@@ -95,10 +95,10 @@ async function viewUpgrade(
     plan,
     seen,
     target,
-  }: { readonly plan: Plan; readonly seen: readonly SeenMachine[]; readonly target: UpgradeTarget },
+  }: { readonly plan: Plan; readonly seen: readonly ObservedMachine[]; readonly target: UpgradeTarget },
 ): Promise<PlanView> {
   const spec = { ...options.rackFile.spec, machines: seen.map(({ entry }) => entry) };
-  const learned = learnedMinutes(journal.entries);
+  const learned = measuredStepMinutes(journal.entries);
   const viewed = { spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map(), learned };
   const view = await viewPlan(viewed, plan);
   const withChange = (machine: PlannedMachine): PlannedMachine => {
@@ -120,24 +120,24 @@ async function approveUpgrade(
     target,
   }: {
     readonly view: PlanView;
-    readonly behind: readonly SeenMachine[];
+    readonly behind: readonly ObservedMachine[];
     readonly options: Pick<UpgradeOptions, 'approval'>;
     readonly target: UpgradeTarget;
   },
 ): Promise<undefined> {
   const { memory, journal } = rack;
-  const isOpen = ({ entry: { name }, observation }: SeenMachine) =>
+  const isUnfinished = ({ entry: { name }, observation }: ObservedMachine) =>
     memory.upgradeOf(name).isUncertain || hasGoneBack(journal, name, observation);
-  const again = behind.filter((one) => memory.upgradeOf(one.entry.name).isConfirmed && !isOpen(one));
+  const again = behind.filter((one) => memory.upgradeOf(one.entry.name).isConfirmed && !isUnfinished(one));
   // A machine whose previous upgrade completed is not part of an interrupted plan, so it needs a new approval.
-  if (again.length === 0 && (behind.length === 0 || behind.some(isOpen))) return;
-  const by = await askApproval(view, [], options.approval);
-  await keepSettings(rack, by, view.digest);
+  if (again.length === 0 && (behind.length === 0 || behind.some(isUnfinished))) return;
+  const by = await requestApproval(view, [], options.approval);
+  await recordTalosVersion(rack, by, view.digest);
   for (const { entry } of again) await memory.allowUpgrade(entry.name, `to ${systemName(target)}, by ${by}`);
 }
 
-async function keepSettings({ memory, options }: OpenRack, by: string, plan = 'none'): Promise<void> {
+async function recordTalosVersion({ memory, options }: OpenRack, by: string, plan = 'none'): Promise<void> {
   const none = { disks: {}, found: {}, machines: {} };
   const settings = settingsAfter(options.rackFile.spec, memory, (path) => path.startsWith('talos.'));
-  await memory.keepApproval({ plan, by, ...none, settings });
+  await memory.recordApproval({ plan, by, ...none, settings });
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../cluster/index.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
-import { askGates, wait } from '../../../core/plan/gate.ts';
-import { gather } from '../../../core/plan/survey-gates.ts';
+import { evaluateGates, wait } from '../../../core/plan/gate.ts';
+import { groupGateResults } from '../../../core/plan/survey-gates.ts';
 import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { clusterClaim } from '../../../rack/access/cluster-lock.ts';
+import { clusterLock } from '../../../rack/access/cluster-lock.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { BootEntries } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { failureMark } from '../../disruption/cordon.ts';
+import { upgradeFailedAnnotation } from '../../disruption/cordon.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
 import { upgradePlan } from './upgrade-plan.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
@@ -38,7 +38,7 @@ const healthy: World = {
 };
 
 /** Incidents reported for other tools, and the gates that prevent them here. */
-const complaints: readonly {
+const incidents: readonly {
   readonly complaint: string;
   readonly gates: readonly string[];
   readonly when: Partial<World>;
@@ -115,7 +115,7 @@ const gatesOf = ({
     clock,
     askEtcd,
     cluster: { kube, talos },
-    claim: clusterClaim({ kube, clock, own: 'us' }),
+    claim: clusterLock({ kube, clock, own: 'us' }),
     target: { version: 'v1.13.9', image: '' },
     backup: { newest: undefined },
   } as unknown as UpgradeDeps;
@@ -123,7 +123,7 @@ const gatesOf = ({
 };
 
 /** Returns the ids of the gates that do not pass. */
-async function objections(when: Partial<World>): Promise<readonly string[]> {
+async function blockingGates(when: Partial<World>): Promise<readonly string[]> {
   const { entries, away, etcd, drbd, holder, failure, apiProblem } = { ...healthy, ...when };
   const clock = new VirtualClock();
   const nodes = spec.machines.map(({ name }) => ({
@@ -136,7 +136,7 @@ async function objections(when: Partial<World>): Promise<readonly string[]> {
     list: async (_version: string, kind: string) => (kind === 'Node' ? nodes : []),
     get: async (_version: string, kind: string) => {
       if (kind === 'Node')
-        return { metadata: { annotations: failure === undefined ? {} : { [failureMark]: failure } } };
+        return { metadata: { annotations: failure === undefined ? {} : { [upgradeFailedAnnotation]: failure } } };
       return holder === undefined ? undefined : { spec: { holderIdentity: holder } };
     },
   } as unknown as KubeClient;
@@ -151,30 +151,30 @@ async function objections(when: Partial<World>): Promise<readonly string[]> {
   const disks = observationOf(1).disks.concat(drbd.map((name) => ({ ...observationOf(1).disks[0]!, name })));
   const observation = { ...observationOf(1), mode: 'configured', image, disks } as unknown as TalosObservation;
   const found = { observation, entries, isWritten: false };
-  const answers = await Promise.all(gates.map((gate) => askGates([gate], found, signal)));
+  const answers = await Promise.all(gates.map((gate) => evaluateGates([gate], found, signal)));
   return gates.filter((_, at) => answers[at]?.kind !== 'pass').map(({ id }) => id);
 }
 
 describe('the gates before a machine goes down', () => {
   it('pass in a healthy cluster', async () => {
-    expect(await objections({})).toEqual([]);
+    expect(await blockingGates({})).toEqual([]);
   });
 
-  it.each(complaints)('prevent $complaint', async ({ gates, when }) => {
-    expect((await objections(when)).filter((id) => gates.includes(id))).not.toEqual([]);
+  it.each(incidents)('prevent $complaint', async ({ gates, when }) => {
+    expect((await blockingGates(when)).filter((id) => gates.includes(id))).not.toEqual([]);
   });
 
   it('each give a hint while they wait', () => {
     const isNotAsked = () => Promise.reject(new Error('is not asked'));
     const gates = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked });
     const answers = gates.map((gate) => ({ gate, machine: 'cp-1', answer: wait('not yet') }));
-    expect(gather(answers).filter(({ hint }) => hint === undefined)).toEqual([]);
+    expect(groupGateResults(answers).filter(({ hint }) => hint === undefined)).toEqual([]);
   });
 
   it('each prevent at least one listed incident', () => {
     const isNotAsked = () => Promise.reject(new Error('is not asked'));
     const ids = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked }).map(({ id }) => id);
     expect(ids.length).toBeGreaterThan(3);
-    expect(ids.filter((id) => !complaints.some(({ gates }) => gates.includes(id)))).toEqual([]);
+    expect(ids.filter((id) => !incidents.some(({ gates }) => gates.includes(id)))).toEqual([]);
   });
 });

@@ -2,13 +2,13 @@ import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { plural } from '../../../core/values/plural.ts';
-import { type HealthDeps, settleUpgrade } from '../../disruption/wait-healthy.ts';
-import { backUpFirst } from '../../etcd/backup/back-up-first.ts';
+import { type HealthDeps, waitHealthy } from '../../disruption/wait-healthy.ts';
+import { backupStep } from '../../etcd/backup/back-up-first.ts';
 import type { UpgradePace } from '../rollout/upgrade-pace.ts';
-import { waitForWindow } from '../rollout/wait-for-window.ts';
+import { waitForMaintenanceWindow } from '../rollout/wait-for-window.ts';
 import type { UpgradePolicy } from '../upgrade-policy.ts';
-import { wayOf } from './machine-way.ts';
-import { fetchInstaller } from './steps/fetch-installer.ts';
+import { upgradeStepsFor } from './machine-way.ts';
+import { prePullInstaller } from './steps/fetch-installer.ts';
 import type { UpgradeDeps } from './upgrade-site.ts';
 
 /**
@@ -16,30 +16,30 @@ import type { UpgradeDeps } from './upgrade-site.ts';
  * Then each machine is cordoned, drained, upgraded and rebooted, and uncordoned once it is healthy.
  */
 export function upgradePlan(
-  waves: readonly (readonly MachineSpec[])[],
+  batches: readonly (readonly MachineSpec[])[],
   deps: UpgradeDeps,
   policy: UpgradePolicy,
 ): Plan {
-  if (waves.length === 0) return [];
+  if (batches.length === 0) return [];
   const { claim, backup } = deps;
   const { pace } = policy;
-  const steps: Step[] = [claim.step, ...stagePlan(waves.flat(), deps, [claim.step.id])];
+  const steps: Step[] = [claim.step, ...stagePlan(batches.flat(), deps, [claim.step.id])];
   let before = idsOf(steps.slice(1));
-  for (const [at, wave] of waves.entries()) {
-    const opened = wave.flatMap((entry) => windowFor(entry, deps, pace, before));
-    if (opened.length > 0) before = idsOf(opened);
-    steps.push(...opened);
+  for (const [at, batch] of batches.entries()) {
+    const windows = batch.flatMap((entry) => windowSteps(entry, deps, pace, before));
+    if (windows.length > 0) before = idsOf(windows);
+    steps.push(...windows);
     if (at === 0) {
-      const saved = backUpFirst({ ...backup, after: before });
+      const saved = backupStep({ ...backup, after: before });
       steps.push(saved);
       before = [saved.id];
     }
-    const beside = wave.map(({ name }) => name);
-    const ways = wave.map((entry) => wayOf(entry, deps, policy, { after: before, beside }));
-    steps.push(...ways.flat());
-    before = idsOf(ways.flatMap((way) => way.slice(-1)));
-    if (pace.soak === 0 || at === waves.length - 1) continue;
-    const soaked = wave.flatMap((entry) => soakFor(entry, deps, pace, before));
+    const beside = batch.map(({ name }) => name);
+    const machineSteps = batch.map((entry) => upgradeStepsFor(entry, deps, policy, { after: before, beside }));
+    steps.push(...machineSteps.flat());
+    before = idsOf(machineSteps.flatMap((own) => own.slice(-1)));
+    if (pace.soak === 0 || at === batches.length - 1) continue;
+    const soaked = batch.flatMap((entry) => soakSteps(entry, deps, pace, before));
     steps.push(...soaked);
     before = idsOf(soaked);
   }
@@ -51,21 +51,21 @@ export const stagePlan = (
   machines: readonly MachineSpec[],
   { find, cluster, target }: Pick<UpgradeDeps, 'find' | 'cluster' | 'target'>,
   after: readonly string[] = [],
-): Plan => machines.map((entry) => fetchInstaller(entry, { find, talos: cluster.talos, target, after }));
+): Plan => machines.map((entry) => prePullInstaller(entry, { find, talos: cluster.talos, target, after }));
 
 const idsOf = (steps: readonly Step[]) => steps.map(({ id }) => id);
 
 /** The step that waits for the maintenance window, if `--window` is given. */
-export const windowFor = (
+export const windowSteps = (
   { name }: MachineSpec,
   { clock, isBegun }: Pick<UpgradeDeps, 'clock' | 'isBegun'>,
   { window }: Pick<UpgradePace, 'window'>,
   after: readonly string[],
 ): readonly Step[] =>
-  window === undefined ? [] : [waitForWindow({ name, after, window, clock, isBegun: () => isBegun(name) })];
+  window === undefined ? [] : [waitForMaintenanceWindow({ name, after, window, clock, isBegun: () => isBegun(name) })];
 
 /** The step that requires a machine to stay healthy for the `--soak` time, if one is given. */
-export const soakFor = (
+export const soakSteps = (
   entry: MachineSpec,
   deps: HealthDeps,
   { soak }: Pick<UpgradePace, 'soak'>,
@@ -75,7 +75,7 @@ export const soakFor = (
     ? []
     : [
         {
-          ...settleUpgrade(entry, deps, { after, steadyFor: soak }),
+          ...waitHealthy(entry, deps, { after, stableFor: soak }),
           id: `soak/${entry.name}`,
           title: `Soak ${entry.name} for ${plural(soak / minutes(1), 'minute')}`,
         },

@@ -1,29 +1,29 @@
 import type { Clock } from '../../../core/ports.ts';
-import type { ClusterClaim } from '../../../rack/access/cluster-lock.ts';
+import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
 import { type UpgradeTarget, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
-import type { KeepConfig } from '../../../rack/memory/config-keeper.ts';
-import { configKeeper } from '../../../rack/memory/config-keeper.ts';
+import type { RecordConfig } from '../../../rack/memory/config-keeper.ts';
+import { configRecorder } from '../../../rack/memory/config-keeper.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { HealthDeps } from '../../disruption/wait-healthy.ts';
-import type { BackUpFirst } from '../../etcd/backup/back-up-first.ts';
-import { backupSite } from '../../etcd/backup/backup-site.ts';
-import { evidenceKeeper, type KeepEvidence } from './steps/keep-evidence.ts';
-import type { ReplaceSystem } from './steps/replace-system.ts';
-import { hasGoneBack, isOnTrial } from './steps/upgrade-past.ts';
+import type { BackupStepOptions } from '../../etcd/backup/back-up-first.ts';
+import { backupDeps } from '../../etcd/backup/backup-site.ts';
+import { failureRecorder, type RecordFailure } from './steps/keep-evidence.ts';
+import type { UpgradeMachineOptions } from './steps/replace-system.ts';
+import { hasGoneBack, isUpgradeInProgress } from './steps/upgrade-past.ts';
 
 /** The clients, clock and journal queries that upgrade steps use. The operator's flags are in `UpgradePolicy`. */
 export interface UpgradeDeps extends HealthDeps {
-  readonly claim: Pick<ClusterClaim, 'step' | 'gate'>;
+  readonly claim: Pick<ClusterLock, 'step' | 'gate'>;
   readonly target: UpgradeTarget;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
-  readonly backup: Omit<BackUpFirst, 'after'>;
-  readonly keepEvidence: KeepEvidence;
-  readonly keepConfig: KeepConfig;
+  readonly backup: Omit<BackupStepOptions, 'after'>;
+  readonly recordFailure: RecordFailure;
+  readonly recordConfig: RecordConfig;
   readonly tell: (remark: string) => void;
   /** Whether a machine's upgrade was started and the node has not been returned to service since. */
   readonly isBegun: (name: string) => boolean;
-  readonly hasGoneBack: ReplaceSystem['hasGoneBack'];
+  readonly hasGoneBack: UpgradeMachineOptions['hasGoneBack'];
 }
 
 export function upgradeDeps(rack: OpenRack): UpgradeDeps {
@@ -38,11 +38,11 @@ export function upgradeDeps(rack: OpenRack): UpgradeDeps {
     find: machineFinder({ spec, ...watch }),
     askEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
     clock: ports.clock,
-    backup: backupSite(rack),
-    keepEvidence: evidenceKeeper(rack),
-    keepConfig: configKeeper(spec, rack),
+    backup: backupDeps(rack),
+    recordFailure: failureRecorder(rack),
+    recordConfig: configRecorder(spec, rack),
     tell: (reason) => options.emit({ type: 'plan.doubted', reason }),
-    isBegun: (name) => isOnTrial(journal, name),
+    isBegun: (name) => isUpgradeInProgress(journal, name),
     hasGoneBack: (name, observation) => hasGoneBack(journal, name, observation),
   };
 }

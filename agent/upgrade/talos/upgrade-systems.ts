@@ -5,28 +5,28 @@ import { runProposal } from '../../../rack/run/operate.ts';
 import type { RackJob } from '../../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import type { UpgradeOptions } from '../upgrade-options.ts';
-import { lookAtSystems } from './look-at-systems.ts';
+import { inspectMachines } from './look-at-systems.ts';
 import { proposeStage } from './propose-stage.ts';
-import { proposeSystems } from './propose-systems.ts';
-import { releasesTo } from './release/upgrade-path.ts';
+import { proposeUpgrade } from './propose-systems.ts';
+import { upgradePathTo } from './release/upgrade-path.ts';
 import { upgradePlan } from './upgrade-plan.ts';
 import { upgradeDeps } from './upgrade-site.ts';
 
 /** Upgrades machines to the Talos version in the rack file. */
-export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
+export const upgradeTalos = (options: UpgradeOptions): RackJob => ({
   async steps(rack) {
     const { spec } = options.rackFile;
     if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
     return upgradePlan([spec.machines], upgradeDeps(rack), options);
   },
   async work(rack) {
-    const seen = await lookAtSystems(rack, options);
+    const seen = await inspectMachines(rack, options);
     if ('early' in seen) return seen.early;
     if (options.isStaged) return runProposal(rack, await proposeStage(rack, seen));
     const { version } = options.rackFile.spec.talos;
-    const [first = version, ...others] = releasesTo(version, seen, options.through);
-    if (others.length === 0) return runProposal(rack, await proposeSystems(rack, options, seen));
-    return walk(rack, options, [first, ...others]);
+    const [first = version, ...others] = upgradePathTo(version, seen, options.through);
+    if (others.length === 0) return runProposal(rack, await proposeUpgrade(rack, options, seen));
+    return upgradeThrough(rack, options, [first, ...others]);
   },
 });
 
@@ -34,15 +34,19 @@ export const upgradeSystems = (options: UpgradeOptions): RackJob => ({
  * Upgrades all machines through each release in turn. A dry run shows only the first, because the later plans depend on
  * its result.
  */
-async function walk(rack: OpenRack, options: UpgradeOptions, releases: readonly string[]): Promise<RunOutcome> {
+async function upgradeThrough(
+  rack: OpenRack,
+  options: UpgradeOptions,
+  releases: readonly string[],
+): Promise<RunOutcome> {
   options.emit({ type: 'plan.doubted', reason: `All machines will be upgraded to ${releases.join(', then to ')}.` });
   let outcome: RunOutcome = { kind: 'shown', steps: 0 };
   for (const release of releases) {
     const there = { ...rack, options: { ...rack.options, rackFile: withTalos(rack.options.rackFile, release) } };
-    const seen = await lookAtSystems(there, options);
+    const seen = await inspectMachines(there, options);
     if ('early' in seen) return seen.early;
     const { rackFile } = there.options;
-    outcome = await runProposal(there, await proposeSystems(there, { ...options, rackFile }, seen));
+    outcome = await runProposal(there, await proposeUpgrade(there, { ...options, rackFile }, seen));
     if (options.readOnly || (outcome.kind !== 'done' && outcome.kind !== 'shown')) return outcome;
   }
   return outcome;

@@ -6,8 +6,8 @@ import type { ListOutput } from '../../session/parse-options.ts';
 import { findName } from '../../session/paths/find-state.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { identityPathOf, stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import type { World } from '../../session/world.ts';
 
@@ -18,7 +18,7 @@ export interface CertsFlags {
 }
 
 export const listCerts = (rackPath: string, flags: CertsFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const name = await findName(rackPath, flags, world);
     const { env, workingDirectory } = world;
     const accessFiles = accessFilesOf({ name }, dirname(resolve(workingDirectory, rackPath)));
@@ -29,12 +29,12 @@ export const listCerts = (rackPath: string, flags: CertsFlags, world: World): Pr
     // An empty report does not mean that the certificates are valid.
     if (report.certificates.length + report.problems.length === 0)
       throw noSecrets({ rack: name, path: job.secrets.path });
-    await tell(report, flags.output, world);
-    const needsCare = report.problems.length > 0 || report.certificates.some(({ verdict }) => verdict !== 'good');
-    return needsCare ? 2 : 0;
+    await printReport(report, flags.output, world);
+    const needsAttention = report.problems.length > 0 || report.certificates.some(({ verdict }) => verdict !== 'good');
+    return needsAttention ? 2 : 0;
   });
 
-async function tell(report: CertificateReport, output: ListOutput, world: World): Promise<void> {
+async function printReport(report: CertificateReport, output: ListOutput, world: World): Promise<void> {
   const items = report.certificates.map(({ name, subject, notAfter, daysLeft, verdict }) => ({
     name,
     subject,
@@ -55,7 +55,7 @@ async function tell(report: CertificateReport, output: ListOutput, world: World)
     ],
   };
   await printListing(listing, output, world);
-  const { isUtf8 } = lookOf(world);
+  const { isUtf8 } = plainStyleOf(world);
   for (const problem of report.problems)
     for (const line of renderFault(problem)) world.err.write(`${printable(line, { isUtf8 })}\n`);
 }

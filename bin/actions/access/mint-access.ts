@@ -2,16 +2,16 @@ import { dirname, resolve } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
 import {
   accessFilesOf,
-  ensureOwnClock,
+  ensureClockSynchronized,
   mergeIntoKubeconfig,
   writeKubeconfig,
   writeTalosconfig,
 } from '../../../rack/index.ts';
 import type { TalosRole } from '../../../talos/keys/client-files/talos-roles.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { personalConfigOf } from '../../session/paths/state-paths.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { userConfigPathOf } from '../../session/paths/state-paths.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface AccessFlags {
@@ -24,18 +24,18 @@ export interface AccessFlags {
 }
 
 /** Issues a new client certificate and writes it to the requested talosconfig or kubeconfig. */
-export const mintAccess = (
+export const issueCredentials = (
   what: 'talosconfig' | 'kubeconfig',
   rackPath: string,
   flags: AccessFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
-    const ownFile = flags.merge ? personalConfigOf(what, world.env) : accessFilesOf(spec, place.directory)[what];
+    const ownFile = flags.merge ? userConfigPathOf(what, world.env) : accessFilesOf(spec, place.directory)[what];
     const path = flags.file === undefined ? ownFile : resolve(world.workingDirectory, flags.file);
-    if (!flags.despiteClock) await ensureOwnClock(world.host);
+    if (!flags.despiteClock) await ensureClockSynchronized(world.host);
     const job = { spec, secrets: secretsAt(place, world), path, hours: flags.days * 24 };
     if (what === 'talosconfig') {
       await world.files.makeDirectory(dirname(path), 0o700);

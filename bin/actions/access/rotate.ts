@@ -1,9 +1,9 @@
 import { runRotate } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { ensureOwnClock } from '../../../rack/index.ts';
+import { ensureClockSynchronized } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
 import type { ResetFlags } from '../node/reset.ts';
 
 export interface RotateFlags extends Omit<ResetFlags, 'dead'> {
@@ -12,8 +12,8 @@ export interface RotateFlags extends Omit<ResetFlags, 'dead'> {
 }
 
 export const rotate = (path: string, which: string, flags: RotateFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, async (options, ask) => {
-    if (flags.despiteClock !== true) await ensureOwnClock(world.host);
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, async (options, ask) => {
+    if (flags.despiteClock !== true) await ensureClockSynchronized(world.host);
     return runRotate(
       {
         ...options,

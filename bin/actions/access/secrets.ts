@@ -3,9 +3,9 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { exportSecrets, importSecrets } from '../../../rack/index.ts';
 import { fileMissing } from '../../session/paths/file-missing.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
-import { sealForRack } from '../../session/rack/seal-for-rack.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { storeRackSecret } from '../../session/rack/seal-for-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface SecretsFlags {
@@ -13,15 +13,15 @@ export interface SecretsFlags {
 }
 
 /** Copies cluster secrets between a plaintext file and the rack's encrypted store. */
-type MoveSecrets = (rackPath: string, secretsFile: string, flags: SecretsFlags, world: World) => Promise<ExitCode>;
+type SecretsTransfer = (rackPath: string, secretsFile: string, flags: SecretsFlags, world: World) => Promise<ExitCode>;
 
 /** Encrypts the secrets in `secretsFile` and stores them as the rack's cluster secrets. */
-export const sealSecrets: MoveSecrets = (rackPath, secretsFile, flags, world) =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+export const importSecretsFile: SecretsTransfer = (rackPath, secretsFile, flags, world) =>
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const text = await world.files.readText(resolve(world.workingDirectory, secretsFile));
     if (text === undefined) throw fileMissing({ path: secretsFile });
-    await sealForRack(place, world, async () => {
+    await storeRackSecret(place, world, async () => {
       const secrets = secretsAt(place, world);
       await importSecrets({ secrets, text });
       return secrets.path;
@@ -30,9 +30,9 @@ export const sealSecrets: MoveSecrets = (rackPath, secretsFile, flags, world) =>
   });
 
 /** Writes the rack's cluster secrets to `secretsFile` in plaintext. */
-export const unsealSecrets: MoveSecrets = (rackPath, secretsFile, flags, world) =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+export const exportSecretsFile: SecretsTransfer = (rackPath, secretsFile, flags, world) =>
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const path = resolve(world.workingDirectory, secretsFile);
     await exportSecrets({ spec: place.rackFile.spec, secrets: secretsAt(place, world), path }, world);
     world.out.write(`${path}\n`);

@@ -1,9 +1,9 @@
-import { backupsIn, fetchBackup, rackBucket } from '../../../agent/index.ts';
+import { backupDirectoryIn, fetchBackup, rackBucket } from '../../../agent/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 const noBucket = defineFault<{ rack: string }>('bin/no-bucket', {
@@ -16,27 +16,27 @@ const noBucket = defineFault<{ rack: string }>('bin/no-bucket', {
 
 /** Downloads the newest backup from the bucket to the folder that a restore reads, and prints its path to stdout. */
 export const fetchNewest = (rackPath: string, flags: { readonly state?: string }, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
     const bucket = await rackBucket({ ...place, spec }, world);
     if (bucket === undefined) throw noBucket({ rack: spec.name });
-    const folder = backupsIn(place.stateDirectory);
+    const folder = backupDirectoryIn(place.stateDirectory);
     await world.files.makeDirectory(folder, 0o700);
     const identities = await readIdentities(place.identityPath, world.files);
-    const leaving = new AbortController();
-    const forget = world.onInterrupt(() => leaving.abort());
+    const interrupt = new AbortController();
+    const removeHandler = world.onInterrupt(() => interrupt.abort());
     try {
       const { path } = await fetchBackup(
-        { rack: spec.name, bucket, folder, identities, signal: leaving.signal },
+        { rack: spec.name, bucket, folder, identities, signal: interrupt.signal },
         world,
       );
       printLines(world, [path]);
       return 0;
     } catch (thrown) {
-      if (!leaving.signal.aborted) throw thrown;
+      if (!interrupt.signal.aborted) throw thrown;
       return 130;
     } finally {
-      forget();
+      removeHandler();
     }
   });

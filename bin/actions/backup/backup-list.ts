@@ -1,15 +1,15 @@
 import { basename } from 'node:path';
-import { checkBackups, type EtcdBackup, findCopies, rackBucket } from '../../../agent/index.ts';
+import { type EtcdBackup, listBucketBackups, rackBucket, verifyBackups } from '../../../agent/index.ts';
 import { type ExitCode, Fault, type FaultView, faultFrom, viewOf } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
 import { printable, renderFault } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { memberNames } from '../../session/printing/member-names.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
-import { type RackPlace, readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { type LoadedRack, loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface BackupListFlags {
@@ -20,35 +20,35 @@ export interface BackupListFlags {
 
 /** Lists and verifies every local backup of the rack. Backups in the bucket are listed by name only. */
 export const listBackups = (rackPath: string, flags: BackupListFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const folder = backupFolderOf(place, flags.from, world);
     const of = { rack: place.rackFile.spec.name, folder };
-    const backups = await checkBackups(of, await readIdentities(place.identityPath, world.files), world);
-    const copies = flags.from === undefined ? await copiesOf(place, world) : [];
+    const backups = await verifyBackups(of, await readIdentities(place.identityPath, world.files), world);
+    const copies = flags.from === undefined ? await listBucketCopies(place, world) : [];
     const faults = backups.flatMap(({ content }) => (content instanceof Fault ? [content] : []));
     if (copies instanceof Fault) faults.push(copies);
     if (backups.length === 0) world.err.write(`No backups of ${of.rack} found in ${folder}.\n`);
     await printListing(listingOf(backups, copies instanceof Fault ? [] : copies), flags.output, world);
     for (const fault of faults)
-      for (const line of renderFault(viewOf(fault))) world.err.write(`${printable(line, lookOf(world))}\n`);
+      for (const line of renderFault(viewOf(fault))) world.err.write(`${printable(line, plainStyleOf(world))}\n`);
     return backups.length > 0 && faults.length === 0 ? 0 : 2;
   });
 
 /** Lists the backups in the bucket. A fault is returned, not thrown, so that local backups are still listed. */
-async function copiesOf(place: RackPlace, world: World) {
+async function listBucketCopies(place: LoadedRack, world: World) {
   const { spec } = place.rackFile;
-  const leaving = new AbortController();
-  const forget = world.onInterrupt(() => leaving.abort());
+  const interrupt = new AbortController();
+  const removeHandler = world.onInterrupt(() => interrupt.abort());
   try {
     const bucket = await rackBucket({ ...place, spec }, world);
-    return bucket === undefined ? [] : await findCopies(spec.name, bucket, leaving.signal);
+    return bucket === undefined ? [] : await listBucketBackups(spec.name, bucket, interrupt.signal);
   } catch (thrown) {
     const fault = faultFrom(thrown);
     if (fault.kind === 'bug') throw fault;
     return fault;
   } finally {
-    forget();
+    removeHandler();
   }
 }
 
@@ -64,8 +64,8 @@ interface ListedBackup extends Partial<Omit<EtcdBackup, 'path' | 'from'>> {
 }
 
 function listingOf(
-  backups: Awaited<ReturnType<typeof checkBackups>>,
-  copies: Awaited<ReturnType<typeof findCopies>>,
+  backups: Awaited<ReturnType<typeof verifyBackups>>,
+  copies: Awaited<ReturnType<typeof listBucketBackups>>,
 ): Listing<ListedBackup> {
   const here = new Set(backups.map(({ path }) => basename(path)));
   const items = backups.map(({ path, takenAt, content }): ListedBackup => {
@@ -88,7 +88,7 @@ function listingOf(
       { head: 'REVISION', cell: ({ revision = '' }) => String(revision) },
       { head: 'KEYS', cell: ({ keys = '' }) => String(keys) },
       { head: 'MEMBERS', cell: ({ members = [] }) => memberNames(members) },
-      { head: 'HASH', cell: hashOf },
+      { head: 'HASH', cell: hashStatus },
       { head: 'TOTAL KEYS', cell: ({ totalKeys = '' }) => String(totalKeys), isWide: true },
       { head: 'FILE', cell: ({ path }) => path, isWide: true },
       { head: 'BUCKET COPY', cell: ({ copy = '' }) => copy, isWide: true },
@@ -97,7 +97,7 @@ function listingOf(
 }
 
 /** A backup that cannot be decrypted may still be intact: it could be encrypted to another identity. */
-function hashOf({ isWhole, fault }: ListedBackup): string {
+function hashStatus({ isWhole, fault }: ListedBackup): string {
   if (isWhole === true) return 'valid';
   return fault?.code === 'cluster/etcd-snapshot-damaged' ? 'MISMATCH' : 'not verified';
 }

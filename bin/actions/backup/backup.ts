@@ -1,13 +1,13 @@
-import { backUpEtcd, backupsIn, type EtcdBackup, rackBucket, settleBackup } from '../../../agent/index.ts';
+import { backUpEtcd, backupDirectoryIn, type EtcdBackup, rackBucket, uploadAndPrune } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { accessFilesOf, clusterAccess, identityMissing, noSecrets, readIdentities } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { memberNames } from '../../session/printing/member-names.ts';
-import { lookOf, printLines } from '../../session/printing/print-lines.ts';
-import { type RackPlace, readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
+import { type LoadedRack, loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface BackupFlags {
@@ -19,8 +19,8 @@ export interface BackupFlags {
 
 /** Takes an etcd backup. Prints its path to stdout and a summary of its contents to stderr. */
 export const backUp = (rackPath: string, flags: BackupFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
     const secrets = secretsAt(place, world);
     if ((await secrets.keys()) === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
@@ -33,40 +33,40 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
       accessFiles: accessFilesOf(spec, place.directory),
       files: world.files,
     });
-    const leaving = new AbortController();
-    const forget = world.onInterrupt(() => leaving.abort());
+    const interrupt = new AbortController();
+    const removeHandler = world.onInterrupt(() => interrupt.abort());
     try {
-      const backup = await backUpEtcd({ spec, ask, identities, folder, signal: leaving.signal }, world);
+      const backup = await backUpEtcd({ spec, ask, identities, folder, signal: interrupt.signal }, world);
       printLines(world, [backup.path]);
-      say(world, describe(backup));
+      printNotice(world, describe(backup));
       const fromFile = spec.backups?.keep ?? {};
-      await settleBackup(
+      await uploadAndPrune(
         {
-          ...{ rack: spec.name, backup, folder, signal: leaving.signal },
-          keep: keepOf(flags) ?? (flags.to === undefined ? fromFile : {}),
+          ...{ rack: spec.name, backup, folder, signal: interrupt.signal },
+          keep: retentionFromFlags(flags) ?? (flags.to === undefined ? fromFile : {}),
           openBucket: () => rackBucket({ ...place, spec }, world),
           ...{ keepCopies: fromFile, stateDirectory: place.stateDirectory },
-          tell: (what, path) => say(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
+          tell: (what, path) => printNotice(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
         },
         world,
       );
       return 0;
     } catch (thrown) {
-      if (!leaving.signal.aborted) throw thrown;
-      say(world, 'Interrupted. Only the files listed above were written.');
+      if (!interrupt.signal.aborted) throw thrown;
+      printNotice(world, 'Interrupted. Only the files listed above were written.');
       return 130;
     } finally {
-      forget();
+      removeHandler();
     }
   });
 
 /** Retention set by flags. It applies to this backup only, or to a folder that the rack file does not cover. */
-const keepOf = ({ keep: count, keepDays: days }: BackupFlags) =>
+const retentionFromFlags = ({ keep: count, keepDays: days }: BackupFlags) =>
   count === undefined && days === undefined ? undefined : { count, days };
 
-async function identitiesOf({ stateDirectory, identityPath }: RackPlace, world: World) {
+async function identitiesOf({ stateDirectory, identityPath }: LoadedRack, world: World) {
   const [first, ...others] = await readIdentities(identityPath, world.files);
-  if (first === undefined) throw identityMissing({ path: backupsIn(stateDirectory), identityPath });
+  if (first === undefined) throw identityMissing({ path: backupDirectoryIn(stateDirectory), identityPath });
   return [first, ...others] as const;
 }
 
@@ -77,6 +77,6 @@ function describe({ revision, keys, from, ...backup }: EtcdBackup): string {
     : `${content}, whose etcd member is unhealthy: the latest writes may be missing. No older backups were deleted`;
 }
 
-function say(world: World, line: string): void {
-  if (world.talk.quiet !== true) world.err.write(`${printable(line, lookOf(world))}\n`);
+function printNotice(world: World, line: string): void {
+  if (world.talk.quiet !== true) world.err.write(`${printable(line, plainStyleOf(world))}\n`);
 }

@@ -2,9 +2,9 @@ import { drillRestore, type LastDrill } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DrillFlags {
@@ -13,22 +13,22 @@ export interface DrillFlags {
 }
 
 export const drill = (rackPath: string, flags: DrillFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const { stateDirectory, identityPath } = place;
-    const leaving = new AbortController();
-    const forget = world.onInterrupt(() => leaving.abort());
+    const interrupt = new AbortController();
+    const removeHandler = world.onInterrupt(() => interrupt.abort());
     try {
       const folder = backupFolderOf(place, flags.from, world);
       const identities = await readIdentities(identityPath, world.files);
-      const asked = { rack: place.rackFile.spec.name, folder, stateDirectory, identities, signal: leaving.signal };
+      const asked = { rack: place.rackFile.spec.name, folder, stateDirectory, identities, signal: interrupt.signal };
       printLines(world, describe(await drillRestore(asked, world)));
       return 0;
     } catch (thrown) {
-      if (!leaving.signal.aborted) throw thrown;
+      if (!interrupt.signal.aborted) throw thrown;
       return 130;
     } finally {
-      forget();
+      removeHandler();
     }
   });
 

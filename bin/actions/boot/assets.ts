@@ -16,9 +16,9 @@ import {
 } from '../../../pxe/index.ts';
 import { type RackAssets, rackAssets } from '../../../rack/index.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookOf, printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface AssetFlags {
@@ -39,8 +39,8 @@ const certificateMissing = defineFault<{ path: string }>('bin/certificate-missin
   remedy: () => 'Download it from FACTORY/secureboot/signing-cert.pem, verify it, and commit it next to the rack file.',
 });
 
-async function placeOf(path: string, flags: AssetFlags, world: World): Promise<RackAssets> {
-  const { rackFile, directory, cacheDirectory } = await readRackPlace(path, {}, world);
+async function loadRackAssets(path: string, flags: AssetFlags, world: World): Promise<RackAssets> {
+  const { rackFile, directory, cacheDirectory } = await loadRack(path, {}, world);
   const { spec } = rackFile;
   const typed = flags.certificate === undefined ? undefined : resolve(world.workingDirectory, flags.certificate);
   const kept = spec.boot.assets?.certificate;
@@ -67,10 +67,10 @@ async function readCertificate(path: string, { files }: World): Promise<string> 
 }
 
 export const pullImages = (path: string, flags: AssetFlags, world: World) =>
-  answer(world, () => pull(path, flags, world));
+  reportFaults(world, () => pull(path, flags, world));
 
 async function pull(path: string, flags: AssetFlags, world: World): Promise<ExitCode> {
-  const { site, schematicText } = await placeOf(path, flags, world);
+  const { site, schematicText } = await loadRackAssets(path, flags, world);
   const missing = (await listAssets(site, world.files)).filter(({ isCached }) => !isCached);
   if (missing.length === 0) {
     printLines(world, ['All boot assets are cached.']);
@@ -83,27 +83,27 @@ async function pull(path: string, flags: AssetFlags, world: World): Promise<Exit
     ),
   ]);
   if (flags.dryRun === true) return 2;
-  const leaving = new AbortController();
-  const forget = world.onInterrupt(() => leaving.abort());
+  const interrupt = new AbortController();
+  const removeHandler = world.onInterrupt(() => interrupt.abort());
   try {
     const id = site.schematic;
     if (schematicText !== undefined && id !== emptySchematic) {
-      await registerSchematic({ factory: site.factory, id, text: schematicText }, world.openHttp, leaving.signal);
+      await registerSchematic({ factory: site.factory, id, text: schematicText }, world.openHttp, interrupt.signal);
     }
-    await pullAssets(site, { ...world, signal: leaving.signal }, ({ key, outcome, sizeBytes }) => {
+    await pullAssets(site, { ...world, signal: interrupt.signal }, ({ key, outcome, sizeBytes }) => {
       if (outcome !== 'present') printLines(world, [`${key} ${outcome}, ${sizeBytes} bytes`]);
     });
     return 0;
   } finally {
-    forget();
+    removeHandler();
   }
 }
 
 export const listImages = (path: string, flags: AssetFlags, world: World) =>
-  answer(world, () => list(path, flags, world));
+  reportFaults(world, () => list(path, flags, world));
 
 async function list(path: string, flags: AssetFlags, world: World): Promise<ExitCode> {
-  const { site } = await placeOf(path, flags, world);
+  const { site } = await loadRackAssets(path, flags, world);
   const states = await listAssets(site, world.files);
   const loaders = await findLoaders(world.files, flags.ipxe);
   if (flags.output === 'name') {
@@ -121,9 +121,9 @@ async function list(path: string, flags: AssetFlags, world: World): Promise<Exit
     isWide ? state.asset.key : (state.asset.key.split('/').at(-1) ?? ''),
     site.version,
     state.locked === undefined ? 'not pinned' : state.locked.sha256.slice(0, isWide ? 64 : 12),
-    whereOf(state),
+    cacheStatus(state),
   ]);
-  printLines(world, renderTable(['IMAGE', 'TALOS', 'SHA-256', 'CACHE'], rows, lookOf(world)));
+  printLines(world, renderTable(['IMAGE', 'TALOS', 'SHA-256', 'CACHE'], rows, plainStyleOf(world)));
   if (loaders.length > 0) {
     const found = loaders.map(({ name, path: at, version = '?', features }) => [
       name,
@@ -131,23 +131,23 @@ async function list(path: string, flags: AssetFlags, world: World): Promise<Exit
       features.join(' ') || '?',
       at,
     ]);
-    printLines(world, ['', ...renderTable(['IPXE', 'VERSION', 'FEATURES', 'PATH'], found, lookOf(world))]);
+    printLines(world, ['', ...renderTable(['IPXE', 'VERSION', 'FEATURES', 'PATH'], found, plainStyleOf(world))]);
   }
   return 0;
 }
 
-const whereOf = ({ isCached, locked }: AssetState) => (isCached ? `${locked?.sizeBytes ?? 0} bytes` : 'missing');
+const cacheStatus = ({ isCached, locked }: AssetState) => (isCached ? `${locked?.sizeBytes ?? 0} bytes` : 'missing');
 
 export const verifyImages = (path: string, flags: AssetFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { site } = await placeOf(path, flags, world);
+  reportFaults(world, async () => {
+    const { site } = await loadRackAssets(path, flags, world);
     for (const { key } of await verifyAssets(site, world.files)) printLines(world, [`${key} matches its pin`]);
     return 0;
   });
 
 export const exportImages = (path: string, bundle: string, flags: AssetFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { site } = await placeOf(path, flags, world);
+  reportFaults(world, async () => {
+    const { site } = await loadRackAssets(path, flags, world);
     const lock = await readLock(world.files, site.lockPath);
     // A bundle must be complete, because the site that imports it cannot download what is missing.
     for (const { asset } of await listAssets(site, world.files)) await site.cache.require(asset.key, lock[asset.key]);
@@ -157,12 +157,12 @@ export const exportImages = (path: string, bundle: string, flags: AssetFlags, wo
   });
 
 export const importImages = (path: string, bundle: string, flags: AssetFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { site } = await placeOf(path, flags, world);
+  reportFaults(world, async () => {
+    const { site } = await loadRackAssets(path, flags, world);
     const { lockPath, cache } = site;
     const lock = await readLock(world.files, lockPath);
     const from = resolve(world.workingDirectory, bundle);
-    const brought = await importBundle({ path: from, lock, lockPath, cache }, world);
-    printLines(world, [`Imported and pinned ${plural(Object.keys(brought).length, 'image')} from ${bundle}`]);
+    const imported = await importBundle({ path: from, lock, lockPath, cache }, world);
+    printLines(world, [`Imported and pinned ${plural(Object.keys(imported).length, 'image')} from ${bundle}`]);
     return 0;
   });

@@ -7,9 +7,9 @@ import { parseMac } from '../../../core/values/mac-address.ts';
 import { type Millis, millis } from '../../../core/values/millis.ts';
 import { printable, renderDocument } from '../../../ui/index.ts';
 import { findState } from '../../session/paths/find-state.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { parseEvents } from '../../session/printing/follow-events.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 
@@ -35,10 +35,10 @@ export const bootTrace = (
   flags: TraceFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const stateDirectory = await findState(path, flags, world);
     const timelines = await readBoots(stateDirectory, world);
-    await tell(choose([...timelines.values()], wanted), flags.output, world);
+    await printTimelines(selectTimelines([...timelines.values()], wanted), flags.output, world);
     return 0;
   });
 
@@ -48,7 +48,7 @@ export async function readBoots(stateDirectory: string, { files }: Pick<World, '
   return parseEvents(text).reduce<BootTimelines>((all, event: StampedEvent) => foldBoot(all, event), new Map());
 }
 
-function choose(timelines: readonly BootTimeline[], wanted: string | undefined): readonly BootTimeline[] {
+function selectTimelines(timelines: readonly BootTimeline[], wanted: string | undefined): readonly BootTimeline[] {
   if (wanted === undefined) return timelines;
   const mac = parseMac(wanted);
   const chosen = timelines.filter((one) => one.machine === wanted || one.mac === mac);
@@ -56,7 +56,7 @@ function choose(timelines: readonly BootTimeline[], wanted: string | undefined):
   throw noSuchBoot({ wanted, known: timelines.map(({ machine, mac }) => machine ?? mac) });
 }
 
-async function tell(
+async function printTimelines(
   timelines: readonly BootTimeline[],
   output: TraceFlags['output'],
   { out, env, clock }: World,
@@ -68,7 +68,7 @@ async function tell(
     out.write(await renderDocument(document, output));
     return;
   }
-  const look = lookOf({ env });
+  const look = plainStyleOf({ env });
   const text = timelines
     .map((one) =>
       describe(one, now)

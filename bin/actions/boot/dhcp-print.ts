@@ -3,8 +3,8 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { defineFault } from '../../../core/fault.ts';
 import { parseIpv4, parseIpv4Subnet, subnetContains } from '../../../core/values/ipv4.ts';
 import { type DhcpServerKind, findLoaders, loaderNames, printDhcp } from '../../../pxe/index.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface PrintFlags {
@@ -36,13 +36,13 @@ const noIpxe = defineFault<{ missing: readonly string[] }>('bin/no-ipxe-to-print
 });
 
 export const dhcpPrint = (rackFile: string | undefined, flags: PrintFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    world.out.write(await printed(rackFile, flags, world));
+  reportFaults(world, async () => {
+    world.out.write(await renderDhcpOptions(rackFile, flags, world));
     return 0;
   });
 
-async function printed(rackPath: string | undefined, flags: PrintFlags, world: World): Promise<string> {
-  const place = rackPath === undefined ? undefined : await readRackPlace(rackPath, {}, world);
+async function renderDhcpOptions(rackPath: string | undefined, flags: PrintFlags, world: World): Promise<string> {
+  const place = rackPath === undefined ? undefined : await loadRack(rackPath, {}, world);
   const spec = place?.rackFile.spec;
   const server = flags.server ?? ownAddress(spec?.network, world);
   const port = flags.httpPort ?? spec?.boot.ports.http ?? 8080;

@@ -4,13 +4,13 @@ import type { Machine } from '../../../core/machines/machine.ts';
 import { parseIpv4Subnet, renderIpv4 } from '../../../core/values/ipv4.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { emptySchematic, publicFactory } from '../../../pxe/index.ts';
-import { runDiscover, unwrittenRack } from '../../../rack/index.ts';
+import { placeholderRack, runDiscover } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
 import { assetCacheOf } from '../../session/paths/cache-paths.ts';
-import { identityPathOf, stateDirectoryOf, withoutRack } from '../../session/paths/state-paths.ts';
+import { identityPathOf, racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
 import { newRackFile, type StarterFlags, starterOf } from '../../session/rack/new-rack-file.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
-import type { RackPlace } from '../../session/rack/read-rack-place.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import type { LoadedRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DiscoverFlags extends RackFlags, StarterFlags {
@@ -52,20 +52,20 @@ export function discover(
   const rackFilePath = resolve(world.workingDirectory, path);
   const place = async () => {
     await newRackFile(path, world);
-    return placeWithoutFile(flags, world);
+    return provisionalRack(flags, world);
   };
-  return onRack({ path: place, flags, command: typed, readOnly: true }, world, (options) => {
-    const starter = knownBefore(rackFilePath, flags, options);
+  return runRackCommand({ path: place, flags, command: typed, readOnly: true }, world, (options) => {
+    const starter = starterDefaults(rackFilePath, flags, options);
     const span = flags.for === undefined ? {} : { span: flags.for };
     return runDiscover({ ...options, ...span, rackFilePath, rackFileName: path, starter, keep }, world);
   });
 }
 
 /** Returns the values of the new rack file that do not depend on the discovered machines. */
-export const knownBefore = (
+export const starterDefaults = (
   rackFilePath: string,
   flags: DiscoverFlags,
-  { rackFile, directory }: Pick<RackPlace, 'rackFile' | 'directory'>,
+  { rackFile, directory }: Pick<LoadedRack, 'rackFile' | 'directory'>,
 ) => ({
   ...starterOf(flags),
   interfaceName: flags.interface,
@@ -74,7 +74,7 @@ export const knownBefore = (
 });
 
 /** Builds a provisional rack from the interface's subnet. Throws `bin/interface-unusable` or `bin/image-missing`. */
-export async function placeWithoutFile(flags: DiscoverFlags, world: World): Promise<RackPlace> {
+export async function provisionalRack(flags: DiscoverFlags, world: World): Promise<LoadedRack> {
   const { env, files, network, workingDirectory } = world;
   const links = network.interfaces();
   const link = links.find(({ name }) => name === flags.interface);
@@ -94,9 +94,9 @@ export async function placeWithoutFile(flags: DiscoverFlags, world: World): Prom
     });
   const subnet = `${renderIpv4(range.network)}/${range.prefixLength}`;
   return {
-    rackFile: unwrittenRack({ interfaceName: flags.interface, address: own.address, subnet, uki }),
+    rackFile: placeholderRack({ interfaceName: flags.interface, address: own.address, subnet, uki }),
     directory: workingDirectory,
-    stateDirectory: resolve(workingDirectory, flags.state ?? stateDirectoryOf(withoutRack, env)),
+    stateDirectory: resolve(workingDirectory, flags.state ?? stateDirectoryOf(racklessStateName, env)),
     identityPath: identityPathOf(env),
     cacheDirectory: assetCacheOf(env),
   };

@@ -4,20 +4,20 @@ import { defineFault, Fault } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import {
-  askServers,
-  describeAnswer,
+  describeReply,
+  evaluateHost,
+  evaluateReplies,
   type Finding,
-  judgeAnswers,
-  judgeHost,
-  readAnswer,
-  type ServerAnswer,
+  parseReply,
+  probeDhcpServers,
+  type ServerReply,
 } from '../../../pxe/index.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
 import { assetCacheOf } from '../../session/paths/cache-paths.ts';
 import { stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import { readHostFacts } from '../../session/read-host-facts.ts';
 import type { World } from '../../session/world.ts';
 
@@ -39,8 +39,8 @@ const noInterface = defineFault('bin/no-interface', {
 const patience = seconds(4);
 
 export const doctorBoot = (rackPath: string | undefined, flags: DoctorFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = rackPath === undefined ? undefined : await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = rackPath === undefined ? undefined : await loadRack(rackPath, flags, world);
     const spec = place?.rackFile.spec;
     const name = flags.interface ?? spec?.network.interface;
     if (name === undefined) throw noInterface(undefined);
@@ -51,25 +51,29 @@ export const doctorBoot = (rackPath: string | undefined, flags: DoctorFlags, wor
       { spec, link, stateDirectory, directory: place?.directory ?? '.', cacheDirectory: assetCacheOf(world.env) },
       world,
     );
-    const asked = await ask(link?.ipv4[0]?.address, world);
-    const findings = [...asked.findings, ...judgeAnswersOf(asked.answers, ours, spec?.boot.dhcp), ...judgeHost(facts)];
-    await tell({ answers: asked.answers ?? [], findings }, flags.output, world);
+    const asked = await probeDhcp(link?.ipv4[0]?.address, world);
+    const findings = [
+      ...asked.findings,
+      ...evaluateProbe(asked.answers, ours, spec?.boot.dhcp),
+      ...evaluateHost(facts),
+    ];
+    await printDiagnosis({ answers: asked.answers ?? [], findings }, flags.output, world);
     return findings.some(({ verdict }) => verdict === 'fail') ? 2 : 0;
   });
 
-const judgeAnswersOf = (
-  answers: readonly ServerAnswer[] | undefined,
+const evaluateProbe = (
+  answers: readonly ServerReply[] | undefined,
   ...of: [ours: readonly string[], dhcp: RackSpec['boot']['dhcp'] | undefined]
-) => (answers === undefined ? [] : judgeAnswers(answers, ...of));
+) => (answers === undefined ? [] : evaluateReplies(answers, ...of));
 
 /** Probes for DHCP servers. This needs a privileged port; if it cannot be opened, the result is reported as unknown. */
-async function ask(
+async function probeDhcp(
   address: string | undefined,
   world: World,
-): Promise<{ readonly answers?: readonly ServerAnswer[]; readonly findings: readonly Finding[] }> {
+): Promise<{ readonly answers?: readonly ServerReply[]; readonly findings: readonly Finding[] }> {
   if (address === undefined) return { findings: [] };
   try {
-    return { answers: await askServers({ ...world, address, patience }), findings: [] };
+    return { answers: await probeDhcpServers({ ...world, address, patience }), findings: [] };
   } catch (thrown) {
     if (!(thrown instanceof Fault)) throw thrown;
     const { message: says, remedy } = thrown;
@@ -81,13 +85,13 @@ async function ask(
   }
 }
 
-async function tell(
-  { answers, findings }: { answers: readonly ServerAnswer[]; findings: readonly Finding[] },
+async function printDiagnosis(
+  { answers, findings }: { answers: readonly ServerReply[]; findings: readonly Finding[] },
   output: DoctorFlags['output'],
   { out, env }: World,
 ): Promise<void> {
-  const look = lookOf({ env });
-  const rows = answers.map((one) => ({ ...readAnswer(one), askedAs: one.asker.name, firmware: describeAnswer(one) }));
+  const look = plainStyleOf({ env });
+  const rows = answers.map((one) => ({ ...parseReply(one), askedAs: one.asker.name, firmware: describeReply(one) }));
   const document = { apiVersion: 'rackwright.dev/v1alpha1', kind: 'BootDiagnosis', answers: rows, findings };
   if (output === 'json' || output === 'yaml') out.write(await renderDocument(document, output));
   else {

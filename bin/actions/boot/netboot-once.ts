@@ -1,9 +1,9 @@
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { NetbootOnce } from '../../../pxe/index.ts';
-import { rackMemory, whyRemoved } from '../../../rack/index.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { describeRemoval, rackMemory } from '../../../rack/index.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
 import type { World } from '../../session/world.ts';
 
@@ -29,10 +29,10 @@ export interface NetbootFlags {
 }
 
 export const netbootOnce = (path: string, machine: string, flags: NetbootFlags, world: World): Promise<ExitCode> =>
-  answer(world, () => askForIt(path, machine, flags, world));
+  reportFaults(world, () => requestNetboot(path, machine, flags, world));
 
-async function askForIt(path: string, machine: string, flags: NetbootFlags, world: World): Promise<ExitCode> {
-  const { rackFile, stateDirectory } = await readRackPlace(path, flags, world);
+async function requestNetboot(path: string, machine: string, flags: NetbootFlags, world: World): Promise<ExitCode> {
+  const { rackFile, stateDirectory } = await loadRack(path, flags, world);
   const known = rackFile.spec.machines.map(({ name }) => name);
   if (!known.includes(machine)) throw machineUnknown({ machine, known });
   await world.files.makeDirectory(stateDirectory, 0o700);
@@ -40,7 +40,7 @@ async function askForIt(path: string, machine: string, flags: NetbootFlags, worl
     const memory = rackMemory(journal);
     if (!memory.installOf(machine).isConfirmed) {
       const removed = memory.removedMachines().find(({ name }) => name === machine);
-      if (removed !== undefined) throw machineRemoved({ machine, why: whyRemoved(removed) });
+      if (removed !== undefined) throw machineRemoved({ machine, why: describeRemoval(removed) });
       printLines(world, [
         `${machine} is not installed, so it already boots Talos from the network. Nothing was changed.`,
       ]);

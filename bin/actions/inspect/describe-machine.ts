@@ -1,8 +1,8 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { selectMachine } from '../../../rack/index.ts';
 import { renderDocument, describeMachine as renderMachine } from '../../../ui/index.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';
@@ -17,9 +17,9 @@ export const describeMachine = (
   flags: DescribeFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const machine = selectMachine((await collectMachines(path, flags, world)).items, wanted);
     if (flags.output !== 'text') world.out.write(await renderDocument(machine, flags.output));
-    else for (const line of renderMachine(machine, lookOf(world))) world.out.write(`${line}\n`);
+    else for (const line of renderMachine(machine, plainStyleOf(world))) world.out.write(`${line}\n`);
     return 0;
   });

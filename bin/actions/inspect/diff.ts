@@ -1,12 +1,12 @@
-import { checkDifferences, type Difference, type MachineDifferences } from '../../../agent/index.ts';
+import { checkDrift, type Difference, type MachineDifferences } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DiffFlags {
@@ -18,11 +18,11 @@ export interface DiffFlags {
 type Row = { readonly machine: string } & Partial<Difference> & Pick<MachineDifferences, 'problem'>;
 
 export const diff = (rackPath: string, flags: DiffFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
     const { stateDirectory } = place;
-    const items = await checkDifferences({ spec, stateDirectory, secrets: secretsAt(place, world) }, world);
+    const items = await checkDrift({ spec, stateDirectory, secrets: secretsAt(place, world) }, world);
     const differing = items.filter(({ takes }) => takes !== 'nothing');
     const { output } = flags;
     if (output === 'json' || output === 'yaml')
@@ -44,7 +44,7 @@ const nameOf = ({ name }: MachineDifferences) => `machine/${name}`;
 const rowsOf = ({ name, differences, problem }: MachineDifferences): readonly Row[] =>
   problem === undefined ? differences.map((one) => ({ machine: name, ...one })) : [{ machine: name, problem }];
 
-const whyOf = ({ problem, changedBy = 'rack-file', because }: Row): string =>
+const reasonOf = ({ problem, changedBy = 'rack-file', because }: Row): string =>
   [problem, authors[changedBy], because].filter((words) => words !== undefined).join('; ');
 
 const authors = {
@@ -59,5 +59,5 @@ const columns = [
   { head: 'LIVE', cell: ({ runs = '-' }: Row) => runs },
   { head: 'DESIRED', cell: ({ wanted = '-' }: Row) => wanted },
   { head: 'REQUIRES', cell: ({ takes }: Row) => takes ?? 'unknown' },
-  { head: 'REASON', cell: (row: Row) => whyOf(row) },
+  { head: 'REASON', cell: (row: Row) => reasonOf(row) },
 ];

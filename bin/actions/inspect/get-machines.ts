@@ -1,11 +1,11 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineListReport } from '../../../core/machines/machine-report.ts';
-import { jsonText } from '../../../core/values/json-text.ts';
+import { safeJson } from '../../../core/values/json-text.ts';
 import { printable, renderDocument, renderMachineTable } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookAgain } from '../../session/printing/look-again.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { watchList } from '../../session/printing/look-again.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';
@@ -16,9 +16,9 @@ export interface GetFlags extends CollectFlags {
 }
 
 export const getMachines = (path: string | undefined, flags: GetFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     if (flags.watch)
-      await lookAgain(world, async () => render(await collectMachines(path, flags, world), flags, world));
+      await watchList(world, async () => render(await collectMachines(path, flags, world), flags, world));
     else
       for (const part of await render(await collectMachines(path, flags, world), flags, world))
         world.out.write(`${part}\n`);
@@ -27,10 +27,10 @@ export const getMachines = (path: string | undefined, flags: GetFlags, world: Wo
 
 /** Renders the list in parts, so that `--watch` can reprint only those that changed. */
 async function render(list: MachineListReport, { output, watch }: GetFlags, world: World): Promise<readonly string[]> {
-  const look = lookOf(world);
+  const look = plainStyleOf(world);
   switch (output) {
     case 'json':
-      return watch ? list.items.map((item) => jsonText(item)) : [jsonText(list, 2)];
+      return watch ? list.items.map((item) => safeJson(item)) : [safeJson(list, 2)];
     case 'yaml':
       return watch
         ? Promise.all(list.items.map(async (item) => `---\n${(await renderDocument(item, 'yaml')).trimEnd()}`))

@@ -2,11 +2,11 @@ import { dirname } from 'node:path';
 import type { StampedEvent } from '../../../core/event.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { stateDirectoryOf, withoutRack } from '../../session/paths/state-paths.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { parseEvents } from '../../session/printing/follow-events.ts';
-import { lookAgain } from '../../session/printing/look-again.ts';
-import { type Listing, partsOf, printListing } from '../../session/printing/print-listing.ts';
+import { watchList } from '../../session/printing/look-again.ts';
+import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 
@@ -26,14 +26,14 @@ export interface RackRow {
 }
 
 /** How much of the event log's tail is read. The log can be long, and a run's outcome is at its end. */
-const enoughBytes = 256 * 1024;
+const tailBytes = 256 * 1024;
 
 /** Lists every rack that has a state directory for this user. */
 export const getRacks = ({ output, watch }: RacksFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    if (watch) await lookAgain(world, async () => partsOf(await racksOf(world), output, world));
+  reportFaults(world, async () => {
+    if (watch) await watchList(world, async () => renderListingParts(await listRacks(world), output, world));
     else {
-      const listing = await racksOf(world);
+      const listing = await listRacks(world);
       const isForPeople = output === 'table' || output === 'wide';
       if (isForPeople && listing.items.length === 0) world.err.write('No racks found.\n');
       else await printListing(listing, output, world);
@@ -41,12 +41,12 @@ export const getRacks = ({ output, watch }: RacksFlags, world: World): Promise<E
     return 0;
   });
 
-export async function racksOf(world: World): Promise<Listing<RackRow>> {
+export async function listRacks(world: World): Promise<Listing<RackRow>> {
   const folder = dirname(stateDirectoryOf('any', world.env));
-  const names = (await world.foldersIn(folder)).filter((name) => name !== withoutRack);
+  const names = (await world.foldersIn(folder)).filter((name) => name !== racklessStateName);
   return {
     kind: 'RackList',
-    items: await Promise.all(names.toSorted().map((name) => rackIn(`${folder}/${name}`, name, world))),
+    items: await Promise.all(names.toSorted().map((name) => readRackRow(`${folder}/${name}`, name, world))),
     nameOf: ({ name }) => `rack/${name}`,
     columns: [
       { head: 'RACK', cell: ({ name }) => name },
@@ -59,7 +59,7 @@ export async function racksOf(world: World): Promise<Listing<RackRow>> {
   };
 }
 
-async function rackIn(stateDirectory: string, name: string, world: World): Promise<RackRow> {
+async function readRackRow(stateDirectory: string, name: string, world: World): Promise<RackRow> {
   const events = await lastEvents(eventLogPath(stateDirectory), world);
   const last = events.at(-1);
   const command = events.findLast((event) => event.type === 'run.started')?.command;
@@ -78,7 +78,7 @@ async function lastEvents(path: string, { files }: World): Promise<readonly Stam
   const file = await files.open(path);
   if (file === undefined) return [];
   try {
-    const from = Math.max(0, file.sizeBytes - enoughBytes);
+    const from = Math.max(0, file.sizeBytes - tailBytes);
     const text = new TextDecoder().decode(await file.read(from, file.sizeBytes - from));
     return parseEvents(from === 0 ? text : text.slice(text.indexOf('\n') + 1));
   } finally {

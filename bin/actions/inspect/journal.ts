@@ -7,7 +7,7 @@ import { plural } from '../../../core/values/plural.ts';
 import { describeRecord, machinesOf, renderDocument } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { findState } from '../../session/paths/find-state.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
@@ -32,7 +32,7 @@ async function read(path: string, flags: JournalFlags, world: World) {
 }
 
 export const verifyJournal = (path: string, flags: JournalFlags, world: World) =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { file, fault, entries, voided, broken, hasTornEnd } = await read(path, flags, world);
     if (fault !== undefined) {
       if (flags.output !== 'table')
@@ -62,9 +62,9 @@ export const verifyJournal = (path: string, flags: JournalFlags, world: World) =
   });
 
 export const showJournal = (path: string, flags: JournalFlags, world: World) =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { fault, entries } = await read(path, flags, world);
-    const chosen = entries.filter((entry) => isChosen(entry, flags));
+    const chosen = entries.filter((entry) => matchesFilter(entry, flags));
     await printListing(listEntries(chosen), flags.output ?? 'table', world);
     // Print the readable entries first, then report the corruption.
     if (fault !== undefined) throw fault;
@@ -84,7 +84,7 @@ export const listEntries = (items: readonly JournalEntry[]): Listing<JournalEntr
 });
 
 export const compactJournal = (path: string, flags: JournalFlags, world: World) =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const stateDirectory = await findState(path, flags, world);
     return withJournal<ExitCode>({ stateDirectory }, world, async (journal) => {
       const file = journalIn(stateDirectory);
@@ -99,7 +99,7 @@ export const compactJournal = (path: string, flags: JournalFlags, world: World) 
     });
   });
 
-const isChosen = ({ record }: JournalEntry, { machine, step }: JournalFlags) =>
+const matchesFilter = ({ record }: JournalEntry, { machine, step }: JournalFlags) =>
   (machine === undefined || machinesOf(record).includes(machine)) &&
   (step === undefined || ('step' in record && record.step === step));
 

@@ -2,9 +2,9 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
 import { LineSplitter } from '../../../talos/index.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface LogsFlags {
@@ -19,22 +19,22 @@ export interface LogsFlags {
  * streams until interrupted.
  */
 export const logs = (machine: string, path: string, flags: LogsFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const leaving = new AbortController();
-    const forget = world.onInterrupt(() => leaving.abort());
+  reportFaults(world, async () => {
+    const interrupt = new AbortController();
+    const removeHandler = world.onInterrupt(() => interrupt.abort());
     const { service, follow, tail } = flags;
     // The kernel log has no server-side tail, so `--tail` is applied here. A negative value means all lines.
     const last = service === undefined && !follow ? tail : -1;
     const kept: string[] = [];
     const onLine = (line: string) => (last < 0 ? printLines(world, [line]) : void kept.push(line));
     try {
-      await readLog(machine, path, { ...flags, onLine, signal: leaving.signal }, world);
+      await readLog(machine, path, { ...flags, onLine, signal: interrupt.signal }, world);
       printLines(world, kept.slice(Math.max(0, kept.length - last)));
     } catch (thrown) {
       // An interrupt is not an error.
-      if (!leaving.signal.aborted) throw thrown;
+      if (!interrupt.signal.aborted) throw thrown;
     } finally {
-      forget();
+      removeHandler();
     }
     return 0;
   });
@@ -43,11 +43,11 @@ export const logs = (machine: string, path: string, flags: LogsFlags, world: Wor
 export async function readLog(
   machine: string,
   path: string,
-  wishes: LogsFlags & { readonly onLine: (line: string) => void; readonly signal: AbortSignal },
+  options: LogsFlags & { readonly onLine: (line: string) => void; readonly signal: AbortSignal },
   world: World,
 ): Promise<void> {
-  const { service, follow, tail, onLine, signal } = wishes;
-  const place = await readRackPlace(path, wishes, world);
+  const { service, follow, tail, onLine, signal } = options;
+  const place = await loadRack(path, options, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   const { talos } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });

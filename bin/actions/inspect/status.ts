@@ -1,18 +1,18 @@
 import { dirname } from 'node:path';
-import { checkStatus, isTrouble } from '../../../agent/index.ts';
+import { checkStatus, isProblem } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { StatusLine } from '../../../core/status-line.ts';
 import { accessFilesOf } from '../../../rack/index.ts';
 import { renderStatus } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookAgain } from '../../session/printing/look-again.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
-import { type Listing, partsOf, printListing } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { watchList } from '../../session/printing/look-again.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
+import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
 import { quoteArgument } from '../../session/printing/quote-argument.ts';
-import { workerOn } from '../../session/rack/lock-rack.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { activeRunPid } from '../../session/rack/lock-rack.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StatusFlags {
@@ -22,24 +22,24 @@ export interface StatusFlags {
 }
 
 export const status = (rackPath: string, flags: StatusFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const job = await statusJob(rackPath, flags, world);
     let lines: readonly StatusLine[] = [];
-    const look = async () => {
+    const poll = async () => {
       lines = await checkStatus(job, world);
       return flags.output === 'table'
-        ? renderStatus(lines, lookOf(world))
-        : partsOf(listingOf(lines), flags.output, world);
+        ? renderStatus(lines, plainStyleOf(world))
+        : renderListingParts(listingOf(lines), flags.output, world);
     };
-    if (flags.watch) await lookAgain(world, look);
-    else if (flags.output === 'table') world.out.write(`${(await look()).join('\n')}\n`);
+    if (flags.watch) await watchList(world, poll);
+    else if (flags.output === 'table') world.out.write(`${(await poll()).join('\n')}\n`);
     else await printListing(listingOf((lines = await checkStatus(job, world))), flags.output, world);
-    return lines.some(isTrouble) ? 2 : 0;
+    return lines.some(isProblem) ? 2 : 0;
   });
 
 /** Builds the input of `checkStatus`, including the paths as typed for use in suggested commands. */
 export async function statusJob(rackPath: string, flags: Pick<StatusFlags, 'state'>, world: World) {
-  const place = await readRackPlace(rackPath, flags, world);
+  const place = await loadRack(rackPath, flags, world);
   const { spec } = place.rackFile;
   const typed = accessFilesOf(spec, dirname(rackPath));
   return {
@@ -53,7 +53,7 @@ export async function statusJob(rackPath: string, flags: Pick<StatusFlags, 'stat
       talosconfig: quoteArgument(typed.talosconfig),
       ...(flags.state === undefined ? {} : { state: quoteArgument(flags.state) }),
     },
-    writerOf: () => workerOn(place.stateDirectory, world),
+    writerOf: () => activeRunPid(place.stateDirectory, world),
   };
 }
 

@@ -1,13 +1,13 @@
 import type { StampedEvent } from '../../../core/event.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import { chooseFace, createFace } from '../../../ui/index.ts';
+import { chooseRenderer, createRenderer } from '../../../ui/index.ts';
 import type { RackFacts } from '../../../ui/pages/index.ts';
-import { isPersonThere } from '../../session/is-person-there.ts';
-import { leaveOnInterrupt } from '../../session/leave-on-interrupt.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { isInteractiveTerminal } from '../../session/is-person-there.ts';
+import { handleInterrupts } from '../../session/leave-on-interrupt.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { followEvents } from '../../session/printing/follow-events.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { type RackPlace, readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { type LoadedRack, loadRack } from '../../session/rack/read-rack-place.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 
@@ -23,18 +23,18 @@ export interface WatchFlags {
  * the run's exit code, or 130 if interrupted first.
  */
 export const watch = (path: string, flags: WatchFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(path, flags, world);
-    const isSeated = flags.tui && flags.output === 'text' && isPersonThere(world);
-    return isSeated ? lookOn(path, place, flags, world) : follow(place, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(path, flags, world);
+    const useTui = flags.tui && flags.output === 'text' && isInteractiveTerminal(world);
+    return useTui ? watchInTui(path, place, flags, world) : follow(place, flags, world);
   });
 
-async function lookOn(rackFile: string, place: RackPlace, { state }: WatchFlags, world: World): Promise<ExitCode> {
-  const { keepScreen } = await import('../../screen/run-screen.ts');
+async function watchInTui(rackFile: string, place: LoadedRack, { state }: WatchFlags, world: World): Promise<ExitCode> {
+  const { showTui } = await import('../../screen/run-screen.ts');
   const { stateDirectory } = place;
   const rack = place.rackFile.spec.name;
   const chosen = { rack, rackFile, stateDirectory, ...(state === undefined ? {} : { state }) };
-  const seen = await keepScreen({ chosen, page: 'run', isReadOnly: true }, world);
+  const seen = await showTui({ chosen, page: 'run', isReadOnly: true }, world);
   const { command, outcome } = seen.run;
   const exitCode = exitCodeOf(seen);
   if (command !== '' && (outcome !== undefined || !seen.isRackBusy)) {
@@ -54,30 +54,30 @@ export function exitCodeOf({ run, isRackBusy }: Pick<RackFacts, 'run' | 'isRackB
   return run.command === '' ? 0 : 1;
 }
 
-async function follow({ rackFile, stateDirectory }: RackPlace, flags: WatchFlags, world: World): Promise<ExitCode> {
+async function follow({ rackFile, stateDirectory }: LoadedRack, flags: WatchFlags, world: World): Promise<ExitCode> {
   const { clock, env, files, out, err, input } = world;
-  const choice = chooseFace({ isTty: out.isTTY === true, output: flags.output, noTui: !flags.tui, env });
-  const face = createFace({ ...choice, out, err, input, clock });
-  const leaving = leaveOnInterrupt(world, () => undefined);
+  const choice = chooseRenderer({ isTty: out.isTTY === true, output: flags.output, noTui: !flags.tui, env });
+  const renderer = createRenderer({ ...choice, out, err, input, clock });
+  const interrupts = handleInterrupts(world, () => undefined);
   let last: StampedEvent | undefined;
   let command: string | undefined;
   try {
     const isAlive = async () => (await world.writerOf(stateDirectory)) !== undefined;
     const log = eventLogPath(stateDirectory);
-    for await (const event of followEvents({ path: log, files, clock, isAlive, signal: leaving.pause })) {
+    for await (const event of followEvents({ path: log, files, clock, isAlive, signal: interrupts.pause })) {
       if (event.type === 'run.started') command = event.command;
       last = event;
-      face.show(event);
+      renderer.show(event);
     }
     if (last?.type === 'run.finished') return last.exitCode;
-    if (leaving.pause.aborted) return 130;
+    if (interrupts.pause.aborted) return 130;
     const outcome = last === undefined ? `no runs recorded for ${rackFile.spec.name}` : 'terminated unexpectedly';
     const exitCode = last === undefined ? 0 : 1;
     const next = command === undefined ? {} : { next: command };
-    face.show({ type: 'run.finished', outcome, exitCode, ...next, at: clock.now().toISOString() });
+    renderer.show({ type: 'run.finished', outcome, exitCode, ...next, at: clock.now().toISOString() });
     return exitCode;
   } finally {
-    leaving.forget();
-    await face.close();
+    interrupts.forget();
+    await renderer.close();
   }
 }

@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
-import { ensureKept, parseUpgradePlan, runUpgrade, type UpgradePlanFile } from '../../../agent/index.ts';
+import { enforceSavedPlan, parseUpgradePlan, runUpgrade, type UpgradePlanFile } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { type PlanFile, parsePlanFile, planMissing, runApply } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
-import { type UpgradeFlags, upgradeWishes } from '../upgrade/upgrade.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type UpgradeFlags, upgradeOptionsFromFlags } from '../upgrade/upgrade.ts';
 
 export interface ApplyFlags extends RackFlags {
   readonly yes: boolean;
@@ -22,12 +22,15 @@ export async function apply(planFile: string, flags: ApplyFlags, { world, typed 
     file = (await parseUpgradePlan(planFile, text)) ?? (await parsePlanFile(planFile, text));
     return file.rackFile.path;
   };
-  return onRack({ path: rackFileOf, flags, command: typed, readOnly: false }, world, (options, ask) => {
+  return runRackCommand({ path: rackFileOf, flags, command: typed, readOnly: false }, world, (options, ask) => {
     if (file === undefined) throw new Error('the plan file must be read before the rack is opened');
     if (file.kind === 'UpgradePlan') {
       // The stored flags were validated when the plan was written, and the file is unchanged since.
       const planned = { ...file.flags, ...flags } as unknown as UpgradeFlags;
-      return runUpgrade({ ...options, ...upgradeWishes(planned, ask), ...ensureKept(planFile, file, options) }, world);
+      return runUpgrade(
+        { ...options, ...upgradeOptionsFromFlags(planned, ask), ...enforceSavedPlan(planFile, file, options) },
+        world,
+      );
     }
     return runApply(
       {

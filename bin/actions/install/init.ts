@@ -2,8 +2,8 @@ import { resolve } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { readSeenMachines, renderStarter } from '../../../rack/index.ts';
-import { stateDirectoryOf, withoutRack } from '../../session/paths/state-paths.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { newRackFile, type StarterFlags, starterOf } from '../../session/rack/new-rack-file.ts';
 import type { World } from '../../session/world.ts';
 
@@ -13,13 +13,15 @@ export interface InitFlags extends StarterFlags {
 }
 
 export const init = (path: string, flags: InitFlags, world: World): Promise<ExitCode> =>
-  answer(world, () => writeStarter(path, flags, world));
+  reportFaults(world, () => writeStarter(path, flags, world));
 
 async function writeStarter(path: string, flags: InitFlags, world: World): Promise<ExitCode> {
   const { files, env, workingDirectory, out } = world;
   const file = await newRackFile(path, world);
   const states =
-    flags.state === undefined ? [withoutRack, flags.name].map((rack) => stateDirectoryOf(rack, env)) : [flags.state];
+    flags.state === undefined
+      ? [racklessStateName, flags.name].map((rack) => stateDirectoryOf(rack, env))
+      : [flags.state];
   const machines = await readSeenMachines(
     states.map((state) => resolve(workingDirectory, state)),
     files,

@@ -4,7 +4,7 @@ import type { Millis } from '../../../core/values/millis.ts';
 import { runPlanInstall } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface PlanFlags extends RackFlags {
   readonly out?: string;
@@ -13,7 +13,7 @@ export interface PlanFlags extends RackFlags {
 }
 
 export const planInstall = (path: string, flags: PlanFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: true }, world, (options) => {
+  runRackCommand({ path, flags, command: typed, readOnly: true }, world, (options) => {
     const rackFilePath = resolve(world.workingDirectory, path);
     const planFile =
       flags.out === undefined

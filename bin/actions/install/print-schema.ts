@@ -1,10 +1,10 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { rackJsonSchema } from '../../../rack/index.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import type { World } from '../../session/world.ts';
 
 export const printSchema = (world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     world.out.write(`${JSON.stringify(rackJsonSchema(), undefined, 2)}\n`);
     return 0;
   });

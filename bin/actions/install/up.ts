@@ -1,10 +1,10 @@
-import { firstPools } from '../../../agent/index.ts';
+import { createInitialPools } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { runUp } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface UpFlags extends RackFlags {
   readonly dryRun: boolean;
@@ -15,7 +15,7 @@ export interface UpFlags extends RackFlags {
 }
 
 export const up = (path: string, flags: UpFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     runUp(
       {
         ...options,
@@ -24,6 +24,6 @@ export const up = (path: string, flags: UpFlags, { world, typed }: Cli): Promise
         overrides: flags.override ?? [],
       },
       world,
-      firstPools,
+      createInitialPools,
     ),
   );

@@ -3,9 +3,9 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { renderDocument } from '../../../ui/index.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface ValidateFlags {
@@ -17,8 +17,8 @@ export interface ValidateFlags {
  * reported but are not an error.
  */
 export const validate = (path: string, { output }: ValidateFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { rackFile, directory } = await readRackPlace(path, {}, world);
+  reportFaults(world, async () => {
+    const { rackFile, directory } = await loadRack(path, {}, world);
     const { spec } = rackFile;
     const missing: string[] = [];
     for (const name of filesOf(spec))

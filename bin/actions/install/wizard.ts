@@ -3,14 +3,14 @@ import { z } from 'zod';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import type { Machine } from '../../../core/machines/machine.ts';
 import { parseRackFile } from '../../../rack/file/parse-rack-file.ts';
-import { askRack, isInstallable, readSeenMachines, renderStarter, runInterview } from '../../../rack/index.ts';
+import { isInstallable, promptRack, readSeenMachines, renderStarter, runWizard } from '../../../rack/index.ts';
 import { openDialogue } from '../../../ui/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { newRackFile } from '../../session/rack/new-rack-file.ts';
-import { type DiscoverFlags, discover, knownBefore, placeWithoutFile } from '../boot/discover.ts';
+import { type DiscoverFlags, discover, provisionalRack, starterDefaults } from '../boot/discover.ts';
 
-const nobodyToAsk = defineFault<{ name: string }>('bin/wizard-needs-terminal', {
+const wizardNeedsTerminal = defineFault<{ name: string }>('bin/wizard-needs-terminal', {
   kind: 'operator',
   exitCode: 4,
   title: () => 'The wizard is interactive, but standard input is not a terminal',
@@ -22,7 +22,7 @@ const nobodyToAsk = defineFault<{ name: string }>('bin/wizard-needs-terminal', {
  * The draft saved next to the future rack file so that the wizard can resume: the machines, in numbered order, and the
  * answers so far.
  */
-const draftForm = z.object({
+const draftSchema = z.object({
   interface: z.string(),
   machines: z.array(z.string()).min(1),
   answers: z.record(z.string(), z.string()),
@@ -34,7 +34,7 @@ const draftForm = z.object({
  */
 function parseDraft(text: string | undefined, name: string, seen: readonly Machine[]) {
   try {
-    const draft = draftForm.parse(JSON.parse(text ?? ''));
+    const draft = draftSchema.parse(JSON.parse(text ?? ''));
     const machines = draft.machines.flatMap((id) => seen.filter((one) => one.id === id && isInstallable(one)));
     return draft.interface === name && machines.length === draft.machines.length ? { ...draft, machines } : undefined;
   } catch {
@@ -43,12 +43,12 @@ function parseDraft(text: string | undefined, name: string, seen: readonly Machi
 }
 
 export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<ExitCode> =>
-  answer(cli.world, async () => {
+  reportFaults(cli.world, async () => {
     const { world } = cli;
     const { files } = world;
-    if (world.input.isTTY !== true) throw nobodyToAsk({ name: flags.interface });
+    if (world.input.isTTY !== true) throw wizardNeedsTerminal({ name: flags.interface });
     const file = await newRackFile(path, world);
-    const place = await placeWithoutFile(flags, world);
+    const place = await provisionalRack(flags, world);
     const { say, ask } = openDialogue(world);
     const draft = parseDraft(
       await files.readText(`${file}.draft`),
@@ -68,14 +68,14 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     await keep(answers);
 
     const own = world.network.interfaces().find(({ name }) => name === flags.interface)?.ipv4[0]?.address ?? '';
-    const leaving = new AbortController();
-    const forget = world.onInterrupt(() => leaving.abort());
-    const interview = askRack({ ...knownBefore(file, flags, place), machines }, own);
-    const starter = await runInterview(interview, answers, {
+    const interrupt = new AbortController();
+    const removeHandler = world.onInterrupt(() => interrupt.abort());
+    const interview = promptRack({ ...starterDefaults(file, flags, place), machines }, own);
+    const starter = await runWizard(interview, answers, {
       say,
       keep,
-      ask: (prompt) => ask(prompt, leaving.signal),
-    }).finally(forget);
+      ask: (prompt) => ask(prompt, interrupt.signal),
+    }).finally(removeHandler);
     say('');
     if (starter === undefined) {
       say(`Your answers are saved. To resume, run: ${cli.typed}`);
@@ -105,11 +105,11 @@ async function findMachines(
     'Set the machines to boot from the network and power them on. They will run Talos in memory; no disk is written.',
   );
   say('Press Ctrl-C when all machines have been found to continue to the questions.');
-  const came: Machine[] = [];
-  const code = await discover(path, flags, cli, async (machines) => void came.push(...machines));
+  const discovered: Machine[] = [];
+  const code = await discover(path, flags, cli, async (machines) => void discovered.push(...machines));
   if (code !== 0) return code;
-  for (const { id } of came.filter((one) => !isInstallable(one)))
+  for (const { id } of discovered.filter((one) => !isInstallable(one)))
     say(`Skipping ${id}: it reports no disk with a serial number or WWID. Add it later with rackwright node accept.`);
-  const machines = came.filter(isInstallable).toSorted((one, other) => (one.id < other.id ? -1 : 1));
+  const machines = discovered.filter(isInstallable).toSorted((one, other) => (one.id < other.id ? -1 : 1));
   return machines.length === 0 ? 2 : machines;
 }

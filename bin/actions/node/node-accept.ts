@@ -4,11 +4,11 @@ import { Journal } from '../../../core/journal/journal.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { acceptMachine, rackMemory, readSeenMachines } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
-import { askYes } from '../../session/ask-yes.ts';
-import { stateDirectoryOf, withoutRack } from '../../session/paths/state-paths.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookOf } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { promptYesNo } from '../../session/ask-yes.ts';
+import { racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { plainStyleOf } from '../../session/printing/print-lines.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface AcceptFlags {
@@ -39,18 +39,18 @@ const rackFileChanged = defineFault<{ path: string }>('bin/rack-file-changed', {
 });
 
 export const nodeAccept = (path: string, mac: MacAddress, flags: AcceptFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { files, workingDirectory, env, out, clock } = world;
     const file = resolve(workingDirectory, path);
-    const place = await readRackPlace(path, flags, world);
+    const place = await loadRack(path, flags, world);
     const text = (await files.readText(file)) ?? '';
     // Include machines that were discovered before the rack file existed.
-    const seen = await readSeenMachines([place.stateDirectory, stateDirectoryOf(withoutRack, env)], files);
+    const seen = await readSeenMachines([place.stateDirectory, stateDirectoryOf(racklessStateName, env)], files);
     const accepted = await acceptMachine({ ...place, text, seen, mac, words: flags }, files);
-    const shown = accepted.entry.map((line) => printable(line, lookOf(world)));
+    const shown = accepted.entry.map((line) => printable(line, plainStyleOf(world)));
     out.write(`Entry to add to ${path}:\n\n${shown.join('\n')}\n\n`);
     if (flags.dryRun) return 2;
-    if (!flags.yes && !(await askYes(`Add this entry to ${path}?`, world))) throw entryNotApproved({ path });
+    if (!flags.yes && !(await promptYesNo(`Add this entry to ${path}?`, world))) throw entryNotApproved({ path });
     if ((await files.readText(file)) !== text) throw rackFileChanged({ path });
     await files.writeAtomically(file, accepted.text, (await files.mode(file)) ?? 0o644);
     const journal = await Journal.open(`${place.stateDirectory}/journal.jsonl`, { files, clock, readOnly: true });

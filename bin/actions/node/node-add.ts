@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { type Ask, onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type ApprovalPrompt, type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface NodeAddFlags extends RackFlags {
   readonly dryRun: boolean;
@@ -14,13 +14,13 @@ export interface NodeAddFlags extends RackFlags {
 }
 
 /** Maps the flags to the options for adding machines. */
-export const addWishOf = (flags: NodeAddFlags, ask: Ask) => ({
+export const addOptionsFromFlags = (flags: NodeAddFlags, ask: ApprovalPrompt) => ({
   approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
   overrides: flags.override ?? [],
   discoveryTimeout: flags.wait ?? discoveryTimeout,
 });
 
 export const nodeAdd = (path: string, flags: NodeAddFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runNodeAdd({ ...options, ...addWishOf(flags, ask) }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+    runNodeAdd({ ...options, ...addOptionsFromFlags(flags, ask) }, world),
   );

@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
-import { ensureMachine, rackMemory, whyRemoved } from '../../../rack/index.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { describeRemoval, ensureMachine, rackMemory } from '../../../rack/index.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
 import type { World } from '../../session/world.ts';
 
@@ -12,8 +12,8 @@ export interface ReleaseFlags {
 }
 
 export const nodeRelease = (path: string, machine: string, flags: ReleaseFlags, world: World) =>
-  answer(world, async (): Promise<ExitCode> => {
-    const { rackFile, stateDirectory } = await readRackPlace(path, flags, world);
+  reportFaults(world, async (): Promise<ExitCode> => {
+    const { rackFile, stateDirectory } = await loadRack(path, flags, world);
     return withJournal<ExitCode>({ stateDirectory }, world, async (journal) => {
       const memory = rackMemory(journal);
       const removed = () => memory.removedMachines().filter(({ name }) => name === machine);
@@ -26,7 +26,7 @@ export const nodeRelease = (path: string, machine: string, flags: ReleaseFlags, 
         const which = macs.length === 0 ? machine : `${machine} (${macs.join(', ')})`;
         world.out.write(`Released ${which}; it can boot from the network again.\n`);
       }
-      for (const one of removed()) world.out.write(`${one.macs.join(', ')} is still held: ${whyRemoved(one)}\n`);
+      for (const one of removed()) world.out.write(`${one.macs.join(', ')} is still held: ${describeRemoval(one)}\n`);
       return 0;
     });
   });

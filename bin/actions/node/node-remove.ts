@@ -1,8 +1,8 @@
 import { runRemove } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
-import { addWishOf, type NodeAddFlags } from './node-add.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { addOptionsFromFlags, type NodeAddFlags } from './node-add.ts';
 
 export const nodeRemove = (
   path: string,
@@ -10,6 +10,6 @@ export const nodeRemove = (
   flags: NodeAddFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runRemove({ ...options, ...addWishOf(flags, ask), machine }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+    runRemove({ ...options, ...addOptionsFromFlags(flags, ask), machine }, world),
   );

@@ -1,8 +1,8 @@
 import { runReplace } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
-import { addWishOf, type NodeAddFlags } from './node-add.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { addOptionsFromFlags, type NodeAddFlags } from './node-add.ts';
 
 export const nodeReplace = (
   path: string,
@@ -10,6 +10,6 @@ export const nodeReplace = (
   flags: NodeAddFlags & { readonly keepStorage?: boolean },
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runReplace({ ...options, ...addWishOf(flags, ask), machine, keepsStorage: flags.keepStorage }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+    runReplace({ ...options, ...addOptionsFromFlags(flags, ask), machine, keepsStorage: flags.keepStorage }, world),
   );

@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface ResetFlags extends RackFlags {
   readonly dead: boolean;
@@ -15,7 +15,7 @@ export interface ResetFlags extends RackFlags {
 }
 
 export const reset = (path: string, machine: string, flags: ResetFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     (flags.dead ? runRemoveDead : runReset)(
       {
         ...options,

@@ -2,12 +2,12 @@ import { isCozystack, platformLayers } from '../../../cluster/index.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 /** Loads a rack file and a Kubernetes client for its cluster. Throws `bin/no-platform` if no platform is configured. */
 export async function openPlatform(path: string, world: World) {
-  const place = await readRackPlace(path, {}, world);
+  const place = await loadRack(path, {}, world);
   const { spec } = place.rackFile;
   if (!isCozystack(spec) && platformLayers(spec).length === 0) throw noPlatform({ path });
   const accessFiles = accessFilesOf(spec, place.directory);

@@ -1,14 +1,14 @@
 import { diffPlatform, type PlatformDifference } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import type { World } from '../../session/world.ts';
 import { openPlatform } from './open-platform.ts';
 
 export const platformDiff = (path: string, output: ListOutput, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { spec, kube } = await openPlatform(path, world);
     const items = await kube((client) => diffPlatform(spec, client));
     if (items.length === 0 && (output === 'table' || output === 'wide')) {

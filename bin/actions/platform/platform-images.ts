@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { resolveDigest } from '../../../installer/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
 import type { World } from '../../session/world.ts';
 import { readArtifacts } from './read-artifacts.ts';
@@ -14,7 +14,7 @@ export interface ImagesFlags {
 }
 
 export const platformImages = (path: string, { output, resolve }: ImagesFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { spec, artifacts } = await readArtifacts(path, world);
     const pins = pinsOf(spec);
     const known = artifacts.map((one) => {

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { pinArtifacts } from '../../../installer/index.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { registryLogin } from '../../session/registry-login.ts';
 import type { World } from '../../session/world.ts';
@@ -14,7 +14,7 @@ export interface PinFlags {
 }
 
 export const platformPin = (path: string, { trust }: PinFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { spec, directory, artifacts } = await readArtifacts(path, world);
     const site = { spec, login: registryLogin(world), askHttp: world.askHttp, openHttp: world.openHttp };
     const { pins, unanswered, trusted } = await pinArtifacts(

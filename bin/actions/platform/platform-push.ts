@@ -5,12 +5,12 @@ import { plural } from '../../../core/values/plural.ts';
 import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
 import { lacksResource } from '../../session/hint-at-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import { registryLogin } from '../../session/registry-login.ts';
 import type { World } from '../../session/world.ts';
-import { folderUnfit, readOwnFiles } from './read-own-files.ts';
+import { folderNotPushable, readUserManifests } from './read-own-files.ts';
 
 const noRegistry = defineFault<{ path: string }>('bin/no-registry', {
   kind: 'operator',
@@ -26,15 +26,18 @@ export interface PushFlags {
 }
 
 export const platformPush = (path: string, { from, prune }: PushFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
+  reportFaults(world, async () => {
+    const { spec } = (await loadRack(path, {}, world)).rackFile;
     const { source } = spec.flux;
     if (platformLayers(spec).length === 0) throw noPlatform({ path });
     if (source?.kind !== 'OCIRepository' || source.served) throw noRegistry({ path });
     if (from !== undefined && (await lacksResource(from, 'platform', world))) {
-      throw folderUnfit({ folder: from, why: 'its kustomization.yaml does not list `- platform` under resources' });
+      throw folderNotPushable({
+        folder: from,
+        why: 'its kustomization.yaml does not list `- platform` under resources',
+      });
     }
-    const own = from === undefined ? undefined : await readOwnFiles(resolve(world.workingDirectory, from), world);
+    const own = from === undefined ? undefined : await readUserManifests(resolve(world.workingDirectory, from), world);
     const artifact = platformArtifact(spec, own);
     const login = registryLogin(world);
     const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];

@@ -2,11 +2,11 @@ import { dirname, join, resolve } from 'node:path';
 import { chartsFolder, renderTree } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
-import { hintAtResources } from '../../session/hint-at-resources.ts';
+import { warnIfNotInKustomization } from '../../session/hint-at-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface RenderFlags {
@@ -14,9 +14,9 @@ export interface RenderFlags {
 }
 
 export const platformRender = (path: string, { to }: RenderFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const { files, workingDirectory, out } = world;
-    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
+    const { spec } = (await loadRack(path, {}, world)).rackFile;
     const tree = renderTree(spec);
     if (tree.length === 0) throw noPlatform({ path });
     if (to === undefined) {
@@ -34,6 +34,6 @@ export const platformRender = (path: string, { to }: RenderFlags, world: World):
     printLines(world, [
       `Wrote ${plural(tree.length, 'file')} to ${join(to, 'platform')}. Commit and push for Flux to reconcile.`,
     ]);
-    await hintAtResources(to, 'platform', world);
+    await warnIfNotInKustomization(to, 'platform', world);
     return 0;
   });

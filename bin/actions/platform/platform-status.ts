@@ -1,9 +1,9 @@
-import { type LayerState, readPlatform, renderWait } from '../../../cluster/index.ts';
+import { formatLayerStatus, type LayerState, readPlatform } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { lookAgain } from '../../session/printing/look-again.ts';
-import { type Listing, partsOf, printListing } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { watchList } from '../../session/printing/look-again.ts';
+import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
 import type { World } from '../../session/world.ts';
 import { openPlatform } from './open-platform.ts';
 
@@ -13,11 +13,11 @@ export interface PlatformStatusFlags {
 }
 
 export const platformStatus = (path: string, { output, watch }: PlatformStatusFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     let listing: Listing<LayerState> | undefined;
-    const look = async () => (listing = await listPlatform(path, world));
-    if (watch) await lookAgain(world, async () => partsOf(await look(), output, world));
-    else await printListing(await look(), output, world);
+    const poll = async () => (listing = await listPlatform(path, world));
+    if (watch) await watchList(world, async () => renderListingParts(await poll(), output, world));
+    else await printListing(await poll(), output, world);
     return listing?.items.every(isReady) === true ? 0 : 2;
   });
 
@@ -37,7 +37,7 @@ const listingOf = (items: readonly LayerState[], now: Date): Listing<LayerState>
   columns: [
     { head: 'LAYER', cell: ({ id }) => id },
     { head: 'STATE', cell: ({ state }) => state },
-    { head: 'MESSAGE', cell: (layer) => renderWait(layer, now) },
+    { head: 'MESSAGE', cell: (layer) => formatLayerStatus(layer, now) },
     { head: 'COMPONENT', cell: ({ title }) => title, isWide: true },
   ],
 });

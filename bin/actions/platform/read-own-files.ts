@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { defineFault } from '../../../core/fault.ts';
 import type { World } from '../../session/world.ts';
 
-export const folderUnfit = defineFault<{ folder: string; why: string }>('bin/folder-unfit', {
+export const folderNotPushable = defineFault<{ folder: string; why: string }>('bin/folder-unfit', {
   kind: 'operator',
   exitCode: 4,
   title: ({ folder, why }) => `Cannot push ${folder}: ${why}`,
@@ -12,20 +12,20 @@ export const folderUnfit = defineFault<{ folder: string; why: string }>('bin/fol
 });
 
 /** Matches files that hold cluster credentials. */
-const keyFile = /(^|[./])(kubeconfig|talosconfig|age\.key|secrets\.age)$/;
+const credentialsFile = /(^|[./])(kubeconfig|talosconfig|age\.key|secrets\.age)$/;
 
 type Disk = Pick<World, 'files' | 'largeFiles' | 'foldersIn'>;
 
 /** Reads a folder recursively, keyed by relative path. Skips symlinks and hidden files. Throws `bin/folder-unfit`. */
-export async function readOwnFiles(folder: string, disk: Disk): Promise<ReadonlyMap<string, Uint8Array>> {
+export async function readUserManifests(folder: string, disk: Disk): Promise<ReadonlyMap<string, Uint8Array>> {
   const paths = await pathsIn(folder, disk);
-  if (paths.length === 0) throw folderUnfit({ folder, why: 'the directory is empty' });
+  if (paths.length === 0) throw folderNotPushable({ folder, why: 'the directory is empty' });
   const found = new Map<string, Uint8Array>();
   for (const path of paths) {
-    if (keyFile.test(path)) throw folderUnfit({ folder, why: `${path} contains cluster credentials` });
+    if (credentialsFile.test(path)) throw folderNotPushable({ folder, why: `${path} contains cluster credentials` });
     const file = await disk.files.open(join(folder, path));
     if (file === undefined)
-      throw folderUnfit({ folder, why: `${path} was deleted while the directory was being read` });
+      throw folderNotPushable({ folder, why: `${path} was deleted while the directory was being read` });
     try {
       found.set(path, await buffer(file.stream(0, file.sizeBytes)));
     } finally {

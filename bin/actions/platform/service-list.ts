@@ -1,9 +1,9 @@
 import { listServices, type OfferedService } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface ServiceListFlags {
@@ -11,8 +11,8 @@ export interface ServiceListFlags {
 }
 
 export const serviceList = (path: string, { output }: ServiceListFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
+  reportFaults(world, async () => {
+    const { spec } = (await loadRack(path, {}, world)).rackFile;
     await printListing(
       {
         kind: 'ServiceKindList',

@@ -1,8 +1,8 @@
-import { orderService } from '../../../cluster/index.ts';
+import { renderServiceInstance } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
-import { writeOrder } from '../../session/rack/write-order.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { writeManifests } from '../../session/rack/write-order.ts';
 import type { World } from '../../session/world.ts';
 
 export interface ServiceNewFlags {
@@ -18,7 +18,7 @@ export const serviceNew = (
   { tenant, set: values = new Map(), out }: ServiceNewFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
-    return writeOrder(orderService({ kind, name, tenant, values }, spec), out, world);
+  reportFaults(world, async () => {
+    const { spec } = (await loadRack(path, {}, world)).rackFile;
+    return writeManifests(renderServiceInstance({ kind, name, tenant, values }, spec), out, world);
   });

@@ -1,8 +1,8 @@
-import { orderTenant } from '../../../cluster/index.ts';
+import { renderTenant } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import { answer } from '../../session/printing/answer.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
-import { writeOrder } from '../../session/rack/write-order.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { writeManifests } from '../../session/rack/write-order.ts';
 import type { World } from '../../session/world.ts';
 
 export interface TenantNewFlags {
@@ -19,7 +19,7 @@ export const tenantNew = (
   { out, ...wish }: TenantNewFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { spec } = (await readRackPlace(path, {}, world)).rackFile;
-    return writeOrder(orderTenant({ name, ...wish }, spec), out, world);
+  reportFaults(world, async () => {
+    const { spec } = (await loadRack(path, {}, world)).rackFile;
+    return writeManifests(renderTenant({ name, ...wish }, spec), out, world);
   });

@@ -1,9 +1,9 @@
 import { type ExitCode, faultFrom } from '../../../core/fault.ts';
 import { ensureMachine, rackPower } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface PowerStatusFlags {
@@ -18,8 +18,8 @@ export const powerStatus = (
   flags: PowerStatusFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
     const powerOf = rackPower({ ...place, spec }, world);
     const entries = names.length === 0 ? spec.machines : names.map((name) => ensureMachine(spec, name));
@@ -31,7 +31,7 @@ export const powerStatus = (
         if (power === undefined)
           return { name, power: 'unknown', by: 'nobody', says: 'neither bmc with credentials nor power is configured' };
         const { by } = power;
-        if (power.isBlind) return { name, power: 'unknown', by, says: '' };
+        if (power.isWakeOnly) return { name, power: 'unknown', by, says: '' };
         return power.status(signal).then(
           (state) => ({ name, power: state, by, says: '' }),
           (thrown: unknown) => ({ name, power: 'no answer', by, says: faultFrom(thrown).message }),

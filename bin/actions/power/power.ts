@@ -1,7 +1,7 @@
-import { type PowerWish, runPower } from '../../../agent/index.ts';
+import { type PowerRequest, runPower } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface PowerFlags extends RackFlags {
   readonly dryRun: boolean;
@@ -11,13 +11,13 @@ export interface PowerFlags extends RackFlags {
 }
 
 export const power = (
-  wish: PowerWish,
+  wish: PowerRequest,
   machines: readonly string[],
   path: string,
   flags: PowerFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     runPower(
       {
         ...options,

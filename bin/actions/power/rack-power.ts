@@ -2,7 +2,7 @@ import { runRackPower } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
 import type { GateReason } from '../../session/parse-options.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface RackPowerFlags extends RackFlags {
   readonly dryRun: boolean;
@@ -16,7 +16,7 @@ export const rackPower = (
   flags: RackPowerFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     runRackPower(
       {
         ...options,

@@ -2,7 +2,7 @@ import { runStorageApply } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface StorageApplyFlags extends RackFlags {
   readonly machine?: readonly string[];
@@ -12,7 +12,7 @@ export interface StorageApplyFlags extends RackFlags {
 }
 
 export const storageApply = (path: string, flags: StorageApplyFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     runStorageApply(
       {
         ...options,

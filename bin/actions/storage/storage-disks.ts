@@ -1,11 +1,11 @@
-import { type DiskLine, nodeAgent, readDiskReport } from '../../../agent/index.ts';
+import { type DiskLine, nodeAgentClient, readDiskReport } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StorageDisksFlags {
@@ -18,13 +18,13 @@ export const storageDisks = (
   { output, machine: names = [] }: StorageDisksFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
-    const place = await readRackPlace(path, {}, world);
+  reportFaults(world, async () => {
+    const place = await loadRack(path, {}, world);
     const { spec } = place.rackFile;
     const accessFiles = accessFilesOf(spec, place.directory);
     const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
     const machines = names.length === 0 ? spec.machines : names.map((name) => ensureMachine(spec, name));
-    const items = await readDiskReport(machines, nodeAgent(spec, kube, world.clock));
+    const items = await readDiskReport(machines, nodeAgentClient(spec, kube, world.clock));
     const columns = [
       { head: 'MACHINE', cell: ({ machine }: DiskLine) => machine },
       { head: 'DEVICE', cell: ({ what }: DiskLine) => what },

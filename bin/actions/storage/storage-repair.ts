@@ -1,13 +1,13 @@
 import { runStorageRepair, type StorageRepair } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
 import type { StorageWipeFlags } from './storage-wipe.ts';
 
 export interface StorageRepairFlags extends Omit<StorageWipeFlags, 'machine'>, Omit<StorageRepair, 'approval'> {}
 
 export const storageRepair = (path: string, flags: StorageRepairFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) => {
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) => {
     const { discard, giveUp, yes, confirm = [] } = flags;
     return runStorageRepair({ ...options, discard, giveUp, approval: { yes, confirm, ask } }, world);
   });

@@ -1,13 +1,13 @@
-import { readStorageReport, type SecondLook, type StorageLine } from '../../../agent/index.ts';
+import { readStorageReport, type SecondSample, type StorageLine } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { type Millis, renderDuration, seconds } from '../../../core/values/millis.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { renderBytes } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StorageFlags {
@@ -21,21 +21,21 @@ export const storageStatus = (
   { output, over, ...place }: StorageFlags,
   world: World,
 ): Promise<ExitCode> =>
-  answer(world, async () => {
+  reportFaults(world, async () => {
     const listing = await listStorage(path, world, place, { clock: world.clock, over });
     await printListing(listing, output, world);
-    return listing.items.some(hasTrouble) ? 2 : 0;
+    return listing.items.some(hasStorageProblem) ? 2 : 0;
   });
 
-export const hasTrouble = ({ troubles }: StorageLine): boolean => troubles.length > 0;
+export const hasStorageProblem = ({ troubles }: StorageLine): boolean => troubles.length > 0;
 
 export async function listStorage(
   path: string,
   world: World,
   flags: Pick<StorageFlags, 'state'> = {},
-  second?: SecondLook,
+  second?: SecondSample,
 ): Promise<Listing<StorageLine>> {
-  const place = await readRackPlace(path, flags, world);
+  const place = await loadRack(path, flags, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
@@ -44,9 +44,9 @@ export async function listStorage(
     { head: 'KIND', cell: ({ kind }: StorageLine) => kind },
     { head: 'NAME', cell: ({ name }: StorageLine) => name },
     { head: 'NODE', cell: ({ node }: StorageLine) => node },
-    { head: 'STATE', cell: (line: StorageLine) => stateOf(line) + paceOf(line) },
-    { head: 'PEERS', cell: ({ sees }: StorageLine) => wordsOf(sees) },
-    { head: 'SEEN BY PEERS', cell: ({ seenAs }: StorageLine) => wordsOf(seenAs) },
+    { head: 'STATE', cell: (line: StorageLine) => stateOf(line) + formatRate(line) },
+    { head: 'PEERS', cell: ({ sees }: StorageLine) => formatPeerStates(sees) },
+    { head: 'SEEN BY PEERS', cell: ({ seenAs }: StorageLine) => formatPeerStates(seenAs) },
     { head: 'PROBLEM', cell: ({ troubles }: StorageLine) => troubles[0] ?? '' },
   ];
   const nameOf = ({ kind, name, node }: StorageLine) => `${kind}/${name}${kind === 'node' ? '' : `@${node}`}`;
@@ -58,19 +58,19 @@ const stateOf = ({ state, freeBytes, totalBytes }: StorageLine): string =>
     ? state
     : `${renderBytes(freeBytes)} of ${renderBytes(totalBytes)} free`;
 
-function paceOf({ kind, bytesPerSecond, secondsLeft }: StorageLine): string {
+function formatRate({ kind, bytesPerSecond, secondsLeft }: StorageLine): string {
   if (bytesPerSecond === undefined) return '';
   if (secondsLeft === undefined) return kind === 'pool' ? ', not growing' : ', stalled';
-  return `, ${renderBytes(bytesPerSecond)}/s, ${kind === 'pool' ? 'full' : 'done'} in ${spanOf(secondsLeft)}`;
+  return `, ${renderBytes(bytesPerSecond)}/s, ${kind === 'pool' ? 'full' : 'done'} in ${formatTimeLeft(secondsLeft)}`;
 }
 
-function spanOf(secondsLeft: number): string {
+function formatTimeLeft(secondsLeft: number): string {
   const hours = Math.floor(secondsLeft / 3600);
   if (hours < 2) return renderDuration(seconds(secondsLeft));
   return hours < 48 ? `${hours} hours` : `${Math.floor(hours / 24)} days`;
 }
 
-const wordsOf = (words: Readonly<Record<string, string>> = {}): string =>
+const formatPeerStates = (words: Readonly<Record<string, string>> = {}): string =>
   Object.entries(words)
     .map(([node, word]) => `${node} ${word}`)
     .join(', ');

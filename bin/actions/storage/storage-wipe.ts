@@ -2,7 +2,7 @@ import { runStorageWipe } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
 import type { StorageApplyFlags } from './storage-apply.ts';
 
 export interface StorageWipeFlags extends StorageApplyFlags {
@@ -10,7 +10,7 @@ export interface StorageWipeFlags extends StorageApplyFlags {
 }
 
 export const storageWipe = (path: string, flags: StorageWipeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     runStorageWipe(
       {
         ...options,

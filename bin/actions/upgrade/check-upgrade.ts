@@ -4,9 +4,9 @@ import type { GateResult } from '../../../core/plan/survey-gates.ts';
 import { accessFilesOf } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { answer } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface CheckFlags {
@@ -15,15 +15,15 @@ export interface CheckFlags {
 }
 
 export const checkUpgradeNow = (rackPath: string, flags: CheckFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const results = await askGatesNow(rackPath, flags, world);
+  reportFaults(world, async () => {
+    const results = await evaluateUpgradeGates(rackPath, flags, world);
     await printListing(listingOf(results), flags.output, world);
     return results.every(({ status }) => status === 'pass') ? 0 : 3;
   });
 
 /** Evaluates every upgrade gate now. Read-only; takes up to a minute. */
-export async function askGatesNow(rackPath: string, flags: Pick<CheckFlags, 'state'>, world: World) {
-  const place = await readRackPlace(rackPath, flags, world);
+export async function evaluateUpgradeGates(rackPath: string, flags: Pick<CheckFlags, 'state'>, world: World) {
+  const place = await loadRack(rackPath, flags, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   return checkUpgrade({ ...place, spec, accessFiles, secrets: secretsAt(place, world) }, world);

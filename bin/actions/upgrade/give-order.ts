@@ -1,17 +1,23 @@
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
-import { ensureMachine, giveOrder, type Order, readOrders, standingOrders } from '../../../rack/index.ts';
-import { answer } from '../../session/printing/answer.ts';
+import {
+  type ControlRequest,
+  controlStateOf,
+  ensureMachine,
+  issueControlRequest,
+  readControlRequests,
+} from '../../../rack/index.ts';
+import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { readRackPlace } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
-export interface OrderFlags {
+export interface ControlFlags {
   readonly machine?: string;
   readonly reason?: string;
   readonly state?: string;
 }
 
-const nobodyWorks = defineFault<{ rack: string }>('bin/nobody-works', {
+const noActiveRun = defineFault<{ rack: string }>('bin/nobody-works', {
   kind: 'operator',
   exitCode: 4,
   title: ({ rack }) => `No run is active for ${rack} on this host`,
@@ -23,27 +29,32 @@ const nobodyWorks = defineFault<{ rack: string }>('bin/nobody-works', {
  * Stores a control request (pause, resume, abort, lock, unlock) where runs poll for it, and prints its effect. Throws
  * `bin/nobody-works`, or a fault if the machine is not in the rack file.
  */
-export const tellRuns = (path: string, order: Order['order'], flags: OrderFlags, world: World): Promise<ExitCode> =>
-  answer(world, async () => {
-    const { rackFile, stateDirectory } = await readRackPlace(path, flags, world);
+export const controlRun = (
+  path: string,
+  order: ControlRequest['order'],
+  flags: ControlFlags,
+  world: World,
+): Promise<ExitCode> =>
+  reportFaults(world, async () => {
+    const { rackFile, stateDirectory } = await loadRack(path, flags, world);
     const { machine = '', reason } = flags;
     const { files } = world;
     const pid = await world.writerOf(stateDirectory);
-    const { paused, locked } = standingOrders(await readOrders(stateDirectory, files));
-    if (order === 'abort' && pid === undefined) throw nobodyWorks({ rack: rackFile.spec.name });
+    const { paused, locked } = controlStateOf(await readControlRequests(stateDirectory, files));
+    if (order === 'abort' && pid === undefined) throw noActiveRun({ rack: rackFile.spec.name });
     // A locked machine may have been removed from the rack file since, and must still be unlockable.
     if (order === 'lock' || (order === 'unlock' && !locked.has(machine))) ensureMachine(rackFile.spec, machine);
-    const isSo = (order === 'resume' && paused === undefined) || (order === 'unlock' && !locked.has(machine));
-    if (!isSo) {
+    const isNoOp = (order === 'resume' && paused === undefined) || (order === 'unlock' && !locked.has(machine));
+    if (!isNoOp) {
       await files.makeDirectory(stateDirectory, 0o700);
-      await giveOrder(stateDirectory, orderOf(order, machine, reason), world);
+      await issueControlRequest(stateDirectory, buildRequest(order, machine, reason), world);
     }
-    const whose = pid === undefined ? 'The next run' : `The active run (pid ${pid})`;
-    printLines(world, [isSo ? unchanged[order] : sentences[order](whose, machine)]);
+    const runName = pid === undefined ? 'The next run' : `The active run (pid ${pid})`;
+    printLines(world, [isNoOp ? unchanged[order] : confirmations[order](runName, machine)]);
     return 0;
   });
 
-function orderOf(order: Order['order'], machine: string, reason: string | undefined): Order {
+function buildRequest(order: ControlRequest['order'], machine: string, reason: string | undefined): ControlRequest {
   if (order === 'lock') return { order, machine, reason: reason ?? '' };
   if (order === 'unlock') return { order, machine };
   return order === 'pause' && reason !== undefined ? { order, reason } : { order };
@@ -55,10 +66,10 @@ const unchanged = {
   unlock: 'The machine is not locked; nothing was changed.',
 } as const;
 
-const sentences: Readonly<Record<Order['order'], (whose: string, machine: string) => string>> = {
-  pause: (whose) => `${whose} will start nothing new until rackwright resume; machines in progress will finish.`,
-  resume: (whose) => `${whose} will continue.`,
-  abort: (whose) => `${whose} will stop at its next safe point and print how to resume.`,
+const confirmations: Readonly<Record<ControlRequest['order'], (runName: string, machine: string) => string>> = {
+  pause: (runName) => `${runName} will start nothing new until rackwright resume; machines in progress will finish.`,
+  resume: (runName) => `${runName} will continue.`,
+  abort: (runName) => `${runName} will stop at its next safe point and print how to resume.`,
   lock: (_, machine) => `Locked ${machine}. No operation will change it until rackwright unlock ${machine}.`,
   unlock: (_, machine) => `Unlocked ${machine}.`,
 };

@@ -1,16 +1,16 @@
 import { dirname, join, resolve } from 'node:path';
-import { keepPlans, runUpgrade } from '../../../agent/index.ts';
+import { runUpgrade, savePlans } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
-import { type UpgradeFlags, upgradeWishes } from './upgrade.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { type UpgradeFlags, upgradeOptionsFromFlags } from './upgrade.ts';
 
 export interface PlanUpgradeFlags extends UpgradeFlags {
   readonly out?: string;
 }
 
 /** Flags that apply only to this invocation and are not stored in the plan. */
-const own: ReadonlySet<string> = new Set([
+const invocationFlags: ReadonlySet<string> = new Set([
   'out',
   'output',
   'tui',
@@ -24,13 +24,13 @@ const own: ReadonlySet<string> = new Set([
 ]);
 
 export const planUpgrade = (path: string, flags: PlanUpgradeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: true }, world, (options, ask) => {
+  runRackCommand({ path, flags, command: typed, readOnly: true }, world, (options, ask) => {
     const rackFilePath = resolve(world.workingDirectory, path);
     const planFile =
       flags.out === undefined
         ? join(dirname(rackFilePath), `${options.rackFile.spec.name}.plan.json`)
         : resolve(world.workingDirectory, flags.out);
-    const kept = Object.fromEntries(Object.entries(flags).filter(([name]) => !own.has(name)));
-    const judge = keepPlans({ path: planFile, rackFilePath, flags: kept }, options, world);
-    return runUpgrade({ ...options, ...upgradeWishes(flags, ask), ...judge }, world);
+    const kept = Object.fromEntries(Object.entries(flags).filter(([name]) => !invocationFlags.has(name)));
+    const judge = savePlans({ path: planFile, rackFilePath, flags: kept }, options, world);
+    return runUpgrade({ ...options, ...upgradeOptionsFromFlags(flags, ask), ...judge }, world);
   });

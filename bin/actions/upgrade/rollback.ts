@@ -2,7 +2,7 @@ import { runRollback } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
-import { onRack } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/on-rack.ts';
 import type { ResetFlags } from '../node/reset.ts';
 
 export interface RollbackFlags extends Omit<ResetFlags, 'dead'> {
@@ -16,12 +16,12 @@ export const rollback = (
   flags: RollbackFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
     runRollback(
       {
         ...options,
         machine,
-        isByMenu: flags.bootMenu === true,
+        usesBootMenu: flags.bootMenu === true,
         outageBecause: flags.outage,
         offlineBecause: flags.offlineVolumes,
         approval: { yes: flags.yes, confirm: [], ask },

@@ -4,7 +4,7 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { TimeWindow } from '../../../core/values/time-window.ts';
 import type { Cli } from '../../session/cli.ts';
 import type { GateReason } from '../../session/parse-options.ts';
-import { type Ask, onRack, type RackFlags } from '../../session/rack/on-rack.ts';
+import { type ApprovalPrompt, type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
 
 export interface UpgradeFlags extends RackFlags {
   readonly only?: UpgradePart;
@@ -26,12 +26,12 @@ export interface UpgradeFlags extends RackFlags {
 }
 
 export const upgrade = (path: string, flags: UpgradeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  onRack({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runUpgrade({ ...options, ...upgradeWishes(flags, ask) }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+    runUpgrade({ ...options, ...upgradeOptionsFromFlags(flags, ask) }, world),
   );
 
 /** Maps upgrade flags, from the command line or a plan file, to upgrade options. */
-export const upgradeWishes = (flags: UpgradeFlags, ask: Ask) => ({
+export const upgradeOptionsFromFlags = (flags: UpgradeFlags, ask: ApprovalPrompt) => ({
   only: flags.machine ?? [],
   parts: flags.only === undefined ? upgradeParts : [flags.only],
   gateOverrides: new Map(flags.override),

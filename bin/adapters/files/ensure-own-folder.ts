@@ -1,9 +1,9 @@
 import { realpath, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { Caller } from '../host/find-caller.ts';
-import { folderOpen } from '../platform-faults.ts';
+import type { SudoUser } from '../host/find-caller.ts';
+import { directoryInsecure } from '../platform-faults.ts';
 
-const writableByAll = 0o002;
+const worldWritable = 0o002;
 /** The sticky bit: only a file's owner may remove it from the directory, as in `/tmp`. */
 const sticky = 0o1000;
 
@@ -13,22 +13,22 @@ const sticky = 0o1000;
  */
 export async function ensureOwnFolder(
   directory: string,
-  { uid: ownUid }: Pick<Caller, 'uid'> = { uid: process.getuid?.() ?? 0 },
+  { uid: ownUid }: Pick<SudoUser, 'uid'> = { uid: process.getuid?.() ?? 0 },
 ): Promise<void> {
-  const place = await realpath(directory);
-  const { uid, mode } = await stat(place);
+  const realPath = await realpath(directory);
+  const { uid, mode } = await stat(realPath);
   // Root skips the owner check: in a container, mounted directories often belong to another user.
   if (ownUid !== 0 && uid !== ownUid && uid !== 0) {
     const remedy = 'Use a directory that you own.';
-    throw folderOpen({ directory, why: `it is owned by user ${uid}`, remedy });
+    throw directoryInsecure({ directory, why: `it is owned by user ${uid}`, remedy });
   }
-  const refuseOpen = (path: string) => {
+  const rejectWorldWritable = (path: string) => {
     const remedy = `Check that everything in it is yours, then run: chmod o-w ${path}`;
-    throw folderOpen({ directory, why: `${path} is world-writable`, remedy });
+    throw directoryInsecure({ directory, why: `${path} is world-writable`, remedy });
   };
-  if ((mode & writableByAll) !== 0) refuseOpen(place);
-  for (let path = dirname(place); path !== '/'; path = dirname(path)) {
-    const above = await stat(path);
-    if ((above.mode & writableByAll) !== 0 && (above.mode & sticky) === 0) refuseOpen(path);
+  if ((mode & worldWritable) !== 0) rejectWorldWritable(realPath);
+  for (let path = dirname(realPath); path !== '/'; path = dirname(path)) {
+    const parent = await stat(path);
+    if ((parent.mode & worldWritable) !== 0 && (parent.mode & sticky) === 0) rejectWorldWritable(path);
   }
 }

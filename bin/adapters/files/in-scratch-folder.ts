@@ -2,23 +2,23 @@ import { chmod, chown, mkdtemp, rm, statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { InScratchFolder } from '../../../core/ports.ts';
-import type { Caller } from '../host/find-caller.ts';
+import type { SudoUser } from '../host/find-caller.ts';
 
 /** A tmpfs on Linux, so its contents are never written to disk. */
-const inMemory = '/dev/shm';
+const tmpfsPath = '/dev/shm';
 
 /**
  * Provides a private temporary directory. Under sudo the invoking user owns it, because child processes run as that
  * user.
  */
-export const inScratchFolderFor =
-  (caller: Caller | undefined): InScratchFolder =>
+export const tempDirectoryFor =
+  (caller: SudoUser | undefined): InScratchFolder =>
   async (use) => {
-    const isThere = await statfs(inMemory).then(
+    const hasTmpfs = await statfs(tmpfsPath).then(
       ({ bavail }) => bavail > 0,
       () => false,
     );
-    const folder = await mkdtemp(join(isThere ? inMemory : tmpdir(), 'rackwright-'));
+    const folder = await mkdtemp(join(hasTmpfs ? tmpfsPath : tmpdir(), 'rackwright-'));
     try {
       await chmod(folder, 0o700);
       if (caller !== undefined) await chown(folder, caller.uid, caller.gid);

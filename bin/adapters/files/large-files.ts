@@ -2,28 +2,28 @@ import { constants } from 'node:fs';
 import { type FileHandle, open, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { LargeFiles } from '../../../core/ports.ts';
-import type { Caller } from '../host/find-caller.ts';
-import { giveTo, inFolderOf, linksOf } from '../host/work-for-caller.ts';
+import type { SudoUser } from '../host/find-caller.ts';
+import { chownToCaller, inPinnedDirectory, noFollowFlag } from '../host/work-for-caller.ts';
 import { errorCodeOf } from '../system-error.ts';
 import { readableFile } from './node-files.ts';
 import { openFile } from './open-file.ts';
-import { tryFile } from './try-file.ts';
+import { withFileFaults } from './try-file.ts';
 
-const appending = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
+const appendFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
 /** Streaming file access with the same guarantees as `filesFor`. */
-export const largeFilesFor = (caller?: Caller): LargeFiles => ({
+export const largeFilesFor = (caller?: SudoUser): LargeFiles => ({
   append: (path, mode = 0o644) =>
-    tryFile(path, 'written', () =>
-      inFolderOf(caller, path, async (place) => {
-        const handle = await openFile(place, appending | linksOf(caller), mode);
-        await giveTo(caller, handle);
+    withFileFaults(path, 'written', () =>
+      inPinnedDirectory(caller, path, async (place) => {
+        const handle = await openFile(place, appendFlags | noFollowFlag(caller), mode);
+        await chownToCaller(caller, handle);
         const { size } = await handle.stat();
         return {
           sizeBytes: size,
-          write: (bytes) => tryFile(path, 'written', () => writeAll(handle, bytes)),
+          write: (bytes) => withFileFaults(path, 'written', () => writeAll(handle, bytes)),
           close: () =>
-            tryFile(path, 'written', async () => {
+            withFileFaults(path, 'written', async () => {
               try {
                 await handle.sync();
               } finally {
@@ -35,9 +35,9 @@ export const largeFilesFor = (caller?: Caller): LargeFiles => ({
     ),
 
   rename: (from, to) =>
-    tryFile(to, 'written', () =>
-      inFolderOf(caller, from, (source) =>
-        inFolderOf(caller, to, async (target) => {
+    withFileFaults(to, 'written', () =>
+      inPinnedDirectory(caller, from, (source) =>
+        inPinnedDirectory(caller, to, async (target) => {
           await rename(source, target);
           const folder = await open(dirname(target), 'r');
           try {
@@ -49,10 +49,11 @@ export const largeFilesFor = (caller?: Caller): LargeFiles => ({
       ),
     ),
 
-  remove: (path) => tryFile(path, 'removed', () => inFolderOf(caller, path, (place) => rm(place, { force: true }))),
+  remove: (path) =>
+    withFileFaults(path, 'removed', () => inPinnedDirectory(caller, path, (place) => rm(place, { force: true }))),
 
   list: (folder) =>
-    tryFile(folder, 'read', async () => {
+    withFileFaults(folder, 'read', async () => {
       try {
         const entries = await readdir(folder, { withFileTypes: true });
         return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
@@ -64,8 +65,8 @@ export const largeFilesFor = (caller?: Caller): LargeFiles => ({
 
   scratch: (folder, content) => {
     const name = `.${crypto.randomUUID()}`;
-    return tryFile(folder, 'written', () =>
-      inFolderOf(caller, join(folder, name), async (place) => {
+    return withFileFaults(folder, 'written', () =>
+      inPinnedDirectory(caller, join(folder, name), async (place) => {
         const handle = await open(place, constants.O_RDWR | constants.O_CREAT | constants.O_EXCL, 0o600);
         try {
           await rm(place);

@@ -1,13 +1,13 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalWriter } from '../../../core/journal/journal.ts';
-import type { Caller } from '../host/find-caller.ts';
-import { bootMark, startTimeOf } from '../host/node-processes.ts';
-import { giveTo, holdFolder } from '../host/work-for-caller.ts';
-import { fileFailed, heldByAnother } from '../platform-faults.ts';
+import type { SudoUser } from '../host/find-caller.ts';
+import { readBootId, readStartTime } from '../host/node-processes.ts';
+import { chownToCaller, pinDirectory } from '../host/work-for-caller.ts';
+import { directoryLocked, fileFailed } from '../platform-faults.ts';
 import { errorCodeOf, reasonOf } from '../system-error.ts';
 import { ensureOwnFolder } from './ensure-own-folder.ts';
-import { tryLog } from './try-file.ts';
+import { withLogFaults } from './try-file.ts';
 
 export interface DirectoryLock {
   readonly writer: JournalWriter;
@@ -26,10 +26,10 @@ const fenceName = /^fence-(\d+)$/;
  * Liveness is only visible on the same host and outside containers. Each writer therefore also takes the next fence
  * number, by creating a file exclusively, and is current only while no higher number exists.
  */
-export async function lockDirectory(directory: string, caller?: Caller): Promise<DirectoryLock> {
-  const folder = await tryLog(directory, 'used', () => holdFolder(caller, directory));
+export async function lockDirectory(directory: string, caller?: SudoUser): Promise<DirectoryLock> {
+  const folder = await withLogFaults(directory, 'used', () => pinDirectory(caller, directory));
   try {
-    await tryLog(directory, 'used', () => ensureOwnFolder(directory, caller));
+    await withLogFaults(directory, 'used', () => ensureOwnFolder(directory, caller));
     const lock = await lockFolder(folder.place, directory, caller);
     return {
       ...lock,
@@ -45,22 +45,22 @@ export async function lockDirectory(directory: string, caller?: Caller): Promise
 }
 
 /** `place` is a path to `directory` that cannot be redirected. */
-async function lockFolder(place: string, directory: string, caller: Caller | undefined): Promise<DirectoryLock> {
-  const boot = await bootMark();
-  const own = `writer-${process.pid}-${await startTimeOf(process.pid)}-${boot}.lock`;
+async function lockFolder(place: string, directory: string, caller: SudoUser | undefined): Promise<DirectoryLock> {
+  const boot = await readBootId();
+  const own = `writer-${process.pid}-${await readStartTime(process.pid)}-${boot}.lock`;
   const path = join(place, own);
   try {
-    await makeFile(path, caller);
+    await createMarker(path, caller);
   } catch (cause) {
-    if (await exists(place, own)) throw heldByAnother({ directory, pid: process.pid }, { cause });
+    if (await exists(place, own)) throw directoryLocked({ directory, pid: process.pid }, { cause });
     throw fileFailed({ path: join(directory, own), verb: 'created', reason: reasonOf(cause) }, { cause });
   }
   const release = () => rm(path, { force: true });
-  for (const { name, pid, isAlive } of await locksIn(place, boot)) {
+  for (const { name, pid, isAlive } of await listLocks(place, boot)) {
     if (name === own) continue;
     if (isAlive) {
       await release();
-      throw heldByAnother({ directory, pid });
+      throw directoryLocked({ directory, pid });
     }
     await rm(join(place, name), { force: true });
   }
@@ -73,17 +73,17 @@ async function lockFolder(place: string, directory: string, caller: Caller | und
 }
 
 /** Returns the pid of the directory's current writer, or `undefined` if there is none. Read-only. */
-export async function writerOf(directory: string): Promise<number | undefined> {
-  return (await locksIn(directory, await bootMark())).find(({ isAlive }) => isAlive)?.pid;
+export async function findLockHolder(directory: string): Promise<number | undefined> {
+  return (await listLocks(directory, await readBootId())).find(({ isAlive }) => isAlive)?.pid;
 }
 
-async function locksIn(directory: string, boot: string): Promise<{ name: string; pid: number; isAlive: boolean }[]> {
+async function listLocks(directory: string, boot: string): Promise<{ name: string; pid: number; isAlive: boolean }[]> {
   const names = await readdir(directory).catch((): string[] => []);
   const locks = await Promise.all(
     names.map(async (name) => {
       const [, pid, startTime, bootOfHolder] = lockName.exec(name) ?? [];
       if (pid === undefined) return [];
-      const isAlive = bootOfHolder === boot && (await startTimeOf(Number(pid))) === startTime;
+      const isAlive = bootOfHolder === boot && (await readStartTime(Number(pid))) === startTime;
       return [{ name, pid: Number(pid), isAlive }];
     }),
   );
@@ -91,7 +91,7 @@ async function locksIn(directory: string, boot: string): Promise<{ name: string;
 }
 
 /** Takes the directory's next fence number, which is unique and higher than all earlier ones. */
-async function takeFence(directory: string, caller: Caller | undefined): Promise<JournalWriter> {
+async function takeFence(directory: string, caller: SudoUser | undefined): Promise<JournalWriter> {
   const fences = async () =>
     (await readdir(directory)).flatMap((name) => {
       const [, number] = fenceName.exec(name) ?? [];
@@ -100,7 +100,7 @@ async function takeFence(directory: string, caller: Caller | undefined): Promise
   const takeAbove = async (floor: number): Promise<number> => {
     for (let number = Math.max(floor, ...(await fences())) + 1; ; number++) {
       try {
-        await makeFile(join(directory, `fence-${number}`), caller);
+        await createMarker(join(directory, `fence-${number}`), caller);
         for (const old of await fences()) if (old < number) await rm(join(directory, `fence-${old}`), { force: true });
         return number;
       } catch (thrown) {
@@ -119,10 +119,10 @@ async function takeFence(directory: string, caller: Caller | undefined): Promise
 }
 
 /** Creates an empty marker file exclusively. */
-async function makeFile(path: string, caller: Caller | undefined): Promise<void> {
+async function createMarker(path: string, caller: SudoUser | undefined): Promise<void> {
   const handle = await open(path, 'wx', 0o600);
   try {
-    await giveTo(caller, handle);
+    await chownToCaller(caller, handle);
   } finally {
     await handle.close();
   }

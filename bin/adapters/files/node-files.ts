@@ -2,29 +2,35 @@ import { constants } from 'node:fs';
 import { chmod, type FileHandle, mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Files, ReadableFile } from '../../../core/ports.ts';
-import type { Caller } from '../host/find-caller.ts';
-import { giveTo, inFolderOf, linksOf, makeFolderFor, openToRead } from '../host/work-for-caller.ts';
+import type { SudoUser } from '../host/find-caller.ts';
+import {
+  chownToCaller,
+  inPinnedDirectory,
+  makeDirectoryFor,
+  noFollowFlag,
+  openToRead,
+} from '../host/work-for-caller.ts';
 import { errorCodeOf } from '../system-error.ts';
 import { ensureOwnFolder } from './ensure-own-folder.ts';
 import { openFile } from './open-file.ts';
-import { tryFile, tryLog } from './try-file.ts';
+import { withFileFaults, withLogFaults } from './try-file.ts';
 
 /** Read size when streaming a file. */
 const streamChunkBytes = 256 * 1024;
 
-const appending = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
+const appendFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
 /** O_DSYNC (open(2)) makes each write durable when it returns, which saves a separate sync call. */
-const appendingDurably = appending | constants.O_DSYNC;
+const durableAppendFlags = appendFlags | constants.O_DSYNC;
 
 /**
  * File access on this host. System errors become the fault `platform/file-failed`. With a `caller`, root acts for that
  * user: new files belong to the user, and links to files that are not theirs are rejected (fault
  * `platform/link-refused`).
  */
-export const filesFor = (caller?: Caller): Files => ({
+export const filesFor = (caller?: SudoUser): Files => ({
   readText: (path) =>
-    tryFile(path, 'read', () =>
+    withFileFaults(path, 'read', () =>
       unlessMissing(async () => {
         const handle = await openToRead(caller, path);
         try {
@@ -36,7 +42,7 @@ export const filesFor = (caller?: Caller): Files => ({
     ),
 
   open: (path) =>
-    tryFile(path, 'read', () =>
+    withFileFaults(path, 'read', () =>
       unlessMissing(async () => {
         const handle = await openToRead(caller, path);
         const { size, ino, mtimeNs } = await handle.stat({ bigint: true });
@@ -44,22 +50,22 @@ export const filesFor = (caller?: Caller): Files => ({
       }),
     ),
 
-  mode: (path) => tryFile(path, 'inspected', () => unlessMissing(async () => (await stat(path)).mode & 0o777)),
+  mode: (path) => withFileFaults(path, 'inspected', () => unlessMissing(async () => (await stat(path)).mode & 0o777)),
 
   makeDirectory: (path, mode) =>
-    tryFile(path, 'created', async () => {
-      if (caller !== undefined) return makeFolderFor(caller, path, mode);
+    withFileFaults(path, 'created', async () => {
+      if (caller !== undefined) return makeDirectoryFor(caller, path, mode);
       const first = await mkdir(path, { recursive: true, mode });
       if (first !== undefined) await chmod(path, mode);
     }),
 
   ensureOwn: (directory) =>
-    tryFile(directory, 'inspected', async () => unlessMissing(() => ensureOwnFolder(directory, caller))),
+    withFileFaults(directory, 'inspected', async () => unlessMissing(() => ensureOwnFolder(directory, caller))),
 
   appendDurably: (path, text) =>
-    tryLog(path, 'written', () =>
-      inFolderOf(caller, path, async (place) => {
-        const { handle, isNew } = await openToAppend(caller, place, appending);
+    withLogFaults(path, 'written', () =>
+      inPinnedDirectory(caller, path, async (place) => {
+        const { handle, isNew } = await openToAppend(caller, place, appendFlags);
         try {
           await handle.appendFile(text);
           await handle.datasync();
@@ -71,34 +77,34 @@ export const filesFor = (caller?: Caller): Files => ({
     ),
 
   openAppend: (path) =>
-    tryFile(path, 'written', () =>
-      inFolderOf(caller, path, async (place) => {
-        const { handle, isNew } = await openToAppend(caller, place, appendingDurably);
+    withFileFaults(path, 'written', () =>
+      inPinnedDirectory(caller, path, async (place) => {
+        const { handle, isNew } = await openToAppend(caller, place, durableAppendFlags);
         if (isNew) await flushDirectory(dirname(place));
         return {
-          appendDurably: (text) => tryLog(path, 'written', () => handle.appendFile(text)),
+          appendDurably: (text) => withLogFaults(path, 'written', () => handle.appendFile(text)),
           close: () => handle.close(),
         };
       }),
     ),
 
   writeAtomically: (path, content, mode) =>
-    tryFile(path, 'written', () =>
-      inFolderOf(caller, path, async (place) => {
-        const draft = `${place}.${crypto.randomUUID()}.draft`;
-        const handle = await open(draft, constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600);
+    withFileFaults(path, 'written', () =>
+      inPinnedDirectory(caller, path, async (place) => {
+        const tempPath = `${place}.${crypto.randomUUID()}.draft`;
+        const handle = await open(tempPath, constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL, 0o600);
         try {
           try {
             await handle.chmod(mode);
-            await giveTo(caller, handle);
+            await chownToCaller(caller, handle);
             await handle.writeFile(content);
             await handle.sync();
           } finally {
             await handle.close();
           }
-          await rename(draft, place);
+          await rename(tempPath, place);
         } catch (thrown) {
-          await rm(draft, { force: true });
+          await rm(tempPath, { force: true });
           throw thrown;
         }
         await flushDirectory(dirname(place));
@@ -106,11 +112,11 @@ export const filesFor = (caller?: Caller): Files => ({
     ),
 
   truncate: (path, sizeBytes) =>
-    tryLog(path, 'truncated', () =>
-      inFolderOf(caller, path, async (place) => {
-        const handle = await openFile(place, constants.O_RDWR | linksOf(caller));
+    withLogFaults(path, 'truncated', () =>
+      inPinnedDirectory(caller, path, async (place) => {
+        const handle = await openFile(place, constants.O_RDWR | noFollowFlag(caller));
         try {
-          await giveTo(caller, handle);
+          await chownToCaller(caller, handle);
           await handle.truncate(sizeBytes);
           await handle.sync();
         } finally {
@@ -123,11 +129,11 @@ export const filesFor = (caller?: Caller): Files => ({
 /** File access as the user that runs this process. */
 export const nodeFiles: Files = filesFor();
 
-async function openToAppend(caller: Caller | undefined, place: string, flags: number) {
+async function openToAppend(caller: SudoUser | undefined, place: string, flags: number) {
   const isNew = (await unlessMissing(() => stat(place))) === undefined;
-  const handle = await openFile(place, flags | linksOf(caller), 0o600);
+  const handle = await openFile(place, flags | noFollowFlag(caller), 0o600);
   try {
-    await giveTo(caller, handle);
+    await chownToCaller(caller, handle);
   } catch (thrown) {
     await handle.close();
     throw thrown;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 
 /** The user who invoked sudo. Files are written to their home directory and owned by them. */
-export interface Caller {
+export interface SudoUser {
   readonly uid: number;
   readonly gid: number;
   readonly home: string;
@@ -11,11 +11,11 @@ export interface Caller {
  * Finds the invoking user from SUDO_UID and /etc/passwd (sudo(8), passwd(5)). `undefined` without sudo, or if root
  * invoked it.
  */
-export function findCaller(
+export function findSudoUser(
   env: Readonly<Record<string, string | undefined>>,
   ownUid: number | undefined,
   passwd: () => string = () => readFileSync('/etc/passwd', 'utf8'),
-): Caller | undefined {
+): SudoUser | undefined {
   const uid = env['SUDO_UID'] ?? '';
   if (ownUid !== 0 || !/^[1-9]\d*$/.test(uid)) return undefined;
   const [, , , gid, , home] =

@@ -2,7 +2,7 @@ import type { Clock } from '../../../core/ports.ts';
 import { millis } from '../../../core/values/millis.ts';
 
 /** Node's maximum timer delay. A longer one would fire immediately. */
-const longestTimer = 2 ** 31 - 1;
+const maxTimerDelay = 2 ** 31 - 1;
 
 /** The system clock. `sleep` keeps the process alive. */
 export const nodeClock: Clock = {
@@ -19,7 +19,7 @@ export const nodeClock: Clock = {
         signal?.removeEventListener('abort', wake);
         resolve();
       };
-      const timer = setTimeout(wake, Math.min(span, longestTimer));
+      const timer = setTimeout(wake, Math.min(span, maxTimerDelay));
       signal?.addEventListener('abort', wake, { once: true });
     }),
 };

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
-import { nodeProcesses, startTimeOf } from './node-processes.ts';
+import { nodeProcesses, readStartTime } from './node-processes.ts';
 
 it('reports a process as ended if its PID is gone or reused, but not if it cannot be observed', async () => {
   const own = await nodeProcesses.own();
-  const nameOf = async (pid = 0) => own?.replace(/-\d+-\d+$/, `-${pid}-${await startTimeOf(pid)}`) ?? '';
+  const nameOf = async (pid = 0) => own?.replace(/-\d+-\d+$/, `-${pid}-${await readStartTime(pid)}`) ?? '';
   const child = spawn('sleep', ['60']);
   const name = await nameOf(child.pid);
   expect([await nodeProcesses.hasEnded(own ?? ''), await nodeProcesses.hasEnded(name)]).toEqual([false, false]);

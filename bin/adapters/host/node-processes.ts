@@ -2,7 +2,7 @@ import { readFile, readlink } from 'node:fs/promises';
 import type { Processes } from '../../../core/ports.ts';
 import { errorCodeOf } from '../system-error.ts';
 
-const nameForm = /^([0-9a-f]+)-(\d+)-(\d+)-(\d+)$/;
+const processIdPattern = /^([0-9a-f]+)-(\d+)-(\d+)-(\d+)$/;
 
 /**
  * Identifies a process by boot ID, PID namespace, PID and start time. A PID alone is reused, and means a different
@@ -10,25 +10,25 @@ const nameForm = /^([0-9a-f]+)-(\d+)-(\d+)-(\d+)$/;
  */
 export const nodeProcesses: Processes = {
   async own() {
-    const [place, startTime] = [await placeOf(), await startTimeOf(process.pid)];
+    const [place, startTime] = [await readPidScope(), await readStartTime(process.pid)];
     return place === undefined || startTime === undefined ? undefined : `${place}-${process.pid}-${startTime}`;
   },
   async hasEnded(name) {
-    const [, boot, space, pid, startTime] = nameForm.exec(name) ?? [];
-    if (pid === undefined || `${boot}-${space}` !== (await placeOf())) return false;
+    const [, boot, space, pid, startTime] = processIdPattern.exec(name) ?? [];
+    if (pid === undefined || `${boot}-${space}` !== (await readPidScope())) return false;
     try {
       process.kill(Number(pid), 0);
     } catch (thrown) {
       if (errorCodeOf(thrown) === 'ESRCH') return true;
     }
     // Other users' processes may be hidden, so a missing start time does not prove an exit.
-    const startTimeNow = await startTimeOf(Number(pid));
+    const startTimeNow = await readStartTime(Number(pid));
     return startTimeNow !== undefined && startTimeNow !== startTime;
   },
 };
 
-async function placeOf(): Promise<string | undefined> {
-  const [boot, space] = [await bootMark(), await readlink('/proc/self/ns/pid').catch(() => '')];
+async function readPidScope(): Promise<string | undefined> {
+  const [boot, space] = [await readBootId(), await readlink('/proc/self/ns/pid').catch(() => '')];
   const [number] = /\d+/.exec(space) ?? [];
   return boot === '0' || number === undefined ? undefined : `${boot}-${number}`;
 }
@@ -36,7 +36,7 @@ async function placeOf(): Promise<string | undefined> {
 /**
  * Returns a process's start time in ticks since boot (field 22 of /proc/PID/stat), or `undefined` if it is not running.
  */
-export async function startTimeOf(pid: number): Promise<string | undefined> {
+export async function readStartTime(pid: number): Promise<string | undefined> {
   const text = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => undefined);
   // The second field is the command in parentheses, which may itself contain spaces and parentheses.
   const [state, ...rest] = text?.slice(text.lastIndexOf(')') + 2).split(' ') ?? [];
@@ -44,7 +44,7 @@ export async function startTimeOf(pid: number): Promise<string | undefined> {
 }
 
 /** Returns a short form of the kernel's boot ID, or `0` if it is unavailable. */
-export async function bootMark(): Promise<string> {
+export async function readBootId(): Promise<string> {
   const id = await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '0');
   return id.replaceAll(/[^0-9a-f]/g, '').slice(0, 12);
 }

@@ -7,7 +7,7 @@ export interface Thread {
   close(): Promise<void>;
 }
 
-type Answer = { readonly id: number } & ({ readonly value: unknown } | { readonly thrown: unknown });
+type WorkerResponse = { readonly id: number } & ({ readonly value: unknown } | { readonly thrown: unknown });
 
 /**
  * Opens a worker for a module that calls `serveThread`. It starts on the first request, and restarts on the first one
@@ -15,33 +15,33 @@ type Answer = { readonly id: number } & ({ readonly value: unknown } | { readonl
  */
 export function openThread(module: URL): Thread {
   const waiting = new Map<number, PromiseWithResolvers<unknown>>();
-  let asked = 0;
+  let nextId = 0;
   let worker: Worker | undefined;
   const start = () => {
-    let why: unknown = new Error('the worker thread exited without a response');
+    let exitError: unknown = new Error('the worker thread exited without a response');
     return new Worker(module)
-      .on('message', (answer: Answer) => {
-        const asker = waiting.get(answer.id);
+      .on('message', (answer: WorkerResponse) => {
+        const pending = waiting.get(answer.id);
         waiting.delete(answer.id);
-        if ('value' in answer) asker?.resolve(answer.value);
-        else asker?.reject(answer.thrown);
+        if ('value' in answer) pending?.resolve(answer.value);
+        else pending?.reject(answer.thrown);
       })
       .on('error', (thrown) => {
-        why = thrown;
+        exitError = thrown;
       })
       .on('exit', () => {
         worker = undefined;
-        for (const { reject } of waiting.values()) reject(why);
+        for (const { reject } of waiting.values()) reject(exitError);
         waiting.clear();
       });
   };
   return {
     ask: async (question) => {
-      const [id, asker] = [asked++, Promise.withResolvers<unknown>()];
+      const [id, pending] = [nextId++, Promise.withResolvers<unknown>()];
       worker ??= start();
       worker.postMessage({ id, question });
-      waiting.set(id, asker);
-      return asker.promise;
+      waiting.set(id, pending);
+      return pending.promise;
     },
     close: async () => {
       await worker?.terminate();
@@ -51,10 +51,10 @@ export function openThread(module: URL): Thread {
 
 /** Handles the parent's requests until it closes this thread. */
 export function serveThread(answer: (question: never) => Promise<unknown>): void {
-  const tell = (told: Answer) => parentPort?.postMessage(told);
+  const respond = (response: WorkerResponse) => parentPort?.postMessage(response);
   parentPort?.on('message', ({ id, question }: { id: number; question: never }) => {
     answer(question)
-      .then((value) => tell({ id, value }))
-      .catch((thrown: unknown) => tell({ id, thrown }));
+      .then((value) => respond({ id, value }))
+      .catch((thrown: unknown) => respond({ id, thrown }));
   });
 }

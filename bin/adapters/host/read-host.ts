@@ -13,14 +13,14 @@ export const readHost = {
   nftRuleset: () => outputOf('nft', ['-j', 'list', 'ruleset']),
 
   async freeBytes(path: string): Promise<number | undefined> {
-    const about = await statfs(path).catch(() => undefined);
-    return about === undefined ? undefined : about.bavail * about.bsize;
+    const stats = await statfs(path).catch(() => undefined);
+    return stats === undefined ? undefined : stats.bavail * stats.bsize;
   },
 
   /** Whether systemd reports the clock as NTP-synchronized. */
   async isClockSynchronized(): Promise<boolean | undefined> {
-    const said = await outputOf('timedatectl', ['show', '--property=NTPSynchronized', '--value']);
-    return said === 'yes' || said === 'no' ? said === 'yes' : undefined;
+    const output = await outputOf('timedatectl', ['show', '--property=NTPSynchronized', '--value']);
+    return output === 'yes' || output === 'no' ? output === 'yes' : undefined;
   },
 };
 

@@ -1,9 +1,9 @@
 import type { RunProgram } from '../../../core/ports.ts';
-import type { Caller } from './find-caller.ts';
+import type { SudoUser } from './find-caller.ts';
 
 /** Runs programs as the user who invoked sudo, so that a program named in a rack file does not run as root. */
 export const runProgramFor =
-  (caller: Caller | undefined): RunProgram =>
+  (caller: SudoUser | undefined): RunProgram =>
   async ({ argv: [program = '', ...args], directory, input, env, onOutput }, signal) => {
     const { execa } = await import('execa');
     const rights = caller === undefined ? {} : { uid: caller.uid, gid: caller.gid };

@@ -5,13 +5,13 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { largeFilesFor } from '../files/large-files.ts';
 import { lockDirectory } from '../files/lock-directory.ts';
 import { filesFor } from '../files/node-files.ts';
-import { type Caller, findCaller } from './find-caller.ts';
+import { findSudoUser, type SudoUser } from './find-caller.ts';
 
 const passwd = 'root:x:0:0:root:/root:/bin/bash\nalice:x:1000:100:Alice,,,:/home/alice:/bin/bash\n';
 
-describe('findCaller', () => {
+describe('findSudoUser', () => {
   it('returns the user who invoked sudo, with their home directory', () => {
-    expect(findCaller({ SUDO_UID: '1000' }, 0, () => passwd)).toEqual({ uid: 1000, gid: 100, home: '/home/alice' });
+    expect(findSudoUser({ SUDO_UID: '1000' }, 0, () => passwd)).toEqual({ uid: 1000, gid: 100, home: '/home/alice' });
   });
 
   it.each([
@@ -20,14 +20,14 @@ describe('findCaller', () => {
     ['a non-root user with SUDO_UID set', { SUDO_UID: '1000' }, 1001],
     ['an unknown SUDO_UID', { SUDO_UID: '1234' }, 0],
   ])('returns undefined for %s', (_who, env, uid) => {
-    expect(findCaller(env, uid, () => passwd)).toBeUndefined();
+    expect(findSudoUser(env, uid, () => passwd)).toBeUndefined();
   });
 });
 
 /** Without root, the caller is the user running the tests, so only the handling of links is tested. */
 const isRoot = process.getuid?.() === 0;
 const uid = isRoot ? 65_534 : (process.getuid?.() ?? 0);
-const caller: Caller = { uid, gid: isRoot ? 65_534 : (process.getgid?.() ?? 0), home: '/nonexistent' };
+const caller: SudoUser = { uid, gid: isRoot ? 65_534 : (process.getgid?.() ?? 0), home: '/nonexistent' };
 
 describe('file access under sudo', () => {
   const files = filesFor(caller);

@@ -1,14 +1,14 @@
 import { constants } from 'node:fs';
 import { open, readdir, readFile } from 'node:fs/promises';
 import { execa } from 'execa';
-import type { NodeWorld } from '../../../node-agent/node-world.ts';
+import type { NodeHost } from '../../../node-agent/node-world.ts';
 import { errorCodeOf } from '../system-error.ts';
 
 /** Forces English output, and makes LVM create its device nodes itself, because udev may not be running. */
 const env = { LC_ALL: 'C', DM_DISABLE_UDEV: '1', LVM_SUPPRESS_FD_WARNINGS: '1' };
 
 /** Access to the node that this process runs on, as root. */
-export const thisNode: NodeWorld = {
+export const thisNode: NodeHost = {
   async run(program, args, within) {
     const options = { reject: false, timeout: within, killSignal: 'SIGKILL', stdin: 'ignore', env } as const;
     const { exitCode, stdout, stderr, shortMessage = '' } = await execa(program, args, options);

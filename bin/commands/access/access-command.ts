@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type TalosRole, talosRoles } from '../../../talos/keys/client-files/talos-roles.ts';
 import type { AccessFlags } from '../../actions/access/mint-access.ts';
 import type { AddCommand, Cli } from '../../session/cli.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright talosconfig` and `rackwright kubeconfig`: issue client credentials offline. */
 export const addAccessCommands: AddCommand = (program, cli) => {
@@ -17,15 +17,15 @@ export const addAccessCommands: AddCommand = (program, cli) => {
 const accessCommand = (program: Command, what: 'talosconfig' | 'kubeconfig', { world, end }: Cli) =>
   program
     .command(what)
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--file <path>', `output file (default: <rack>.${what} next to the rack file)`)
     .option('--merge', `merge into your default ${what} and switch to the new context`, false)
     .option('--days <count>', 'certificate validity in days', parseDays, 365)
     .option('--despite-clock', 'issue certificates even if the local clock is not synchronized', false)
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: AccessFlags) => {
-      const { mintAccess } = await import('../../actions/access/mint-access.ts');
-      end(await mintAccess(what, path, flags, world));
+      const { issueCredentials } = await import('../../actions/access/mint-access.ts');
+      end(await issueCredentials(what, path, flags, world));
     });
 
 function parseDays(text: string): number {

@@ -2,14 +2,14 @@ import { InvalidArgumentError } from 'commander';
 import type { CertsFlags } from '../../actions/access/list-certs.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright certs`: lists the cluster's certificates and their expiry. */
 export const addCertsCommand: AddCommand = (program, { world, end }) => {
   program
     .command('certs')
     .description('List cluster certificates and their expiry; exits with 2 if any needs attention')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--warn-days <count>', 'warn about certificates that expire within this many days', parseDays, 30)
     .addOption(listOutput())
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')

@@ -3,8 +3,8 @@ import type { RotateFlags } from '../../actions/access/rotate.ts';
 import type { SecretsFlags } from '../../actions/access/secrets.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collectGate } from '../../session/parse-options.ts';
-import { fileAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
-import { changing } from '../node/node-command.ts';
+import { defaultRackFile, fileAndRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withPlanOptions } from '../node/node-command.ts';
 
 /**
  * `rackwright secrets import|export|rotate`: converts cluster secrets to and from talosctl's secrets.yaml, and rotates
@@ -18,28 +18,28 @@ export const addSecretsCommand: AddCommand = (program, cli) => {
     .command('import')
     .description('Import the secrets.yaml of an existing Talos cluster (stored encrypted with age)')
     .argument('<secrets-file>', 'secrets.yaml, as written by talosctl gen secrets')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option(...state)
     .action(async (first: string, second: string, flags: SecretsFlags) => {
       const [file, rackPath] = await fileAndRackFile(first, second, world);
-      const { sealSecrets } = await import('../../actions/access/secrets.ts');
-      end(await sealSecrets(rackPath, file, flags, world));
+      const { importSecretsFile } = await import('../../actions/access/secrets.ts');
+      end(await importSecretsFile(rackPath, file, flags, world));
     });
   secrets
     .command('export')
     .description('Export the cluster secrets in plaintext; the file grants full access to the cluster')
     .argument('<secrets-file>', 'output file; must not exist')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option(...state)
     .action(async (first: string, second: string, flags: SecretsFlags) => {
       const [file, rackPath] = await fileAndRackFile(first, second, world);
-      const { unsealSecrets } = await import('../../actions/access/secrets.ts');
-      end(await unsealSecrets(rackPath, file, flags, world));
+      const { exportSecretsFile } = await import('../../actions/access/secrets.ts');
+      end(await exportSecretsFile(rackPath, file, flags, world));
     });
-  changing(secrets.command('rotate'))
+  withPlanOptions(secrets.command('rotate'))
     .description('Rotate a CA of a running cluster; all certificates issued by the old CA stop working')
     .addArgument(new Argument('<authority>', 'CA to rotate').choices(['talos', 'kubernetes']))
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate)
     .option('--despite-clock', 'issue certificates even if the local clock is not synchronized')
     .action(async (which: string, path: string, flags: RotateFlags) => {

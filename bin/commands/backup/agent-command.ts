@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { AddCommand } from '../../session/cli.ts';
 import type { RackFlags } from '../../session/rack/on-rack.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
-import { answering } from '../../session/rack/rack-flags.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withBootServerOptions } from '../../session/rack/rack-flags.ts';
 
 /** `rackwright agent`: runs the boot server, monitoring and scheduled backups. */
 export const addAgentCommand: AddCommand = (program, cli) => {
@@ -11,8 +11,8 @@ export const addAgentCommand: AddCommand = (program, cli) => {
     .description(
       'Run the agent: take scheduled backups, monitor the cluster and serve network boots. Yields to other commands',
     )
-    .argument('[rack-file]', 'path to the rack file', usualRackFile);
-  answering(command)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile);
+  withBootServerOptions(command)
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: RackFlags) => {

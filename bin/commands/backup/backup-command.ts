@@ -3,7 +3,7 @@ import type { BackupListFlags } from '../../actions/backup/backup-list.ts';
 import type { BucketLoginFlags } from '../../actions/backup/backup-login.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { listOutput, parseCount } from '../../session/parse-options.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright backup etcd|list|fetch|login`: manages verified etcd snapshots. */
 export const addBackupCommand: AddCommand = (program, { world, end }) => {
@@ -12,7 +12,7 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
   backup
     .command('etcd')
     .description('Take, encrypt and verify an etcd snapshot; works even without quorum')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--to <folder>', 'destination directory (default: backups in the state directory)')
     .option(
       '--keep <count>',
@@ -32,7 +32,7 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
   backup
     .command('list')
     .description('List and verify backups; exits with 2 if any is corrupt or none exists')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--from <folder>', 'backup directory (default: backups in the state directory)')
     .addOption(listOutput())
     .option(...state)
@@ -43,7 +43,7 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
   backup
     .command('fetch')
     .description('Download the newest backup from the bucket for a restore, and verify it')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option(...state)
     .action(async (rackPath: string, flags: { readonly state?: string }) => {
       const { fetchNewest } = await import('../../actions/backup/backup-fetch.ts');
@@ -52,7 +52,7 @@ export const addBackupCommand: AddCommand = (program, { world, end }) => {
   backup
     .command('login')
     .description('Store the access key of the backup bucket (encrypted)')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .requiredOption('--key-id <id>', 'access key ID (required)')
     .requiredOption(
       '--secret-file <path>',

@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { AssetFlags } from '../../actions/boot/assets.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, listOutput } from '../../session/parse-options.ts';
-import { fileAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile, fileAndRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright assets pull|list|verify|export|import`: manages boot images. */
 export const addAssetsCommand: AddCommand = (program, { world, end }) => {
@@ -11,7 +11,7 @@ export const addAssetsCommand: AddCommand = (program, { world, end }) => {
   const withImages = (command: Command, description: string) =>
     command
       .description(description)
-      .argument('[rack-file]', 'path to the rack file', usualRackFile)
+      .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .option('--arch <architecture>', 'amd64 or arm64 (repeatable; default: from the rack file)', collectArchitecture)
       .option('--factory <url>', 'Image Factory URL (default: from the rack file)')
       .option('--certificate <file>', 'PEM certificate that UKIs must be signed with')

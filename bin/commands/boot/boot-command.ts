@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 import type { TraceFlags } from '../../actions/boot/boot-trace.ts';
 import type { AddCommand } from '../../session/cli.ts';
-import { machineAndRackFile, namesFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile, looksLikePath, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright boot trace`: shows a machine's last boot and where it stalled. */
 export const addBootCommand: AddCommand = (program, { world, end }) => {
@@ -11,7 +11,7 @@ export const addBootCommand: AddCommand = (program, { world, end }) => {
     .command('trace')
     .description('Show the last boot of a machine, from DHCPDISCOVER to Talos, and the likely cause of a stall')
     .argument('[machine]', 'machine name or MAC address (default: all machines)')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .option('--state <directory>', 'state directory (journal and event log)')
     .action(async (first: string | undefined, second: string, flags: TraceFlags) => {
@@ -24,5 +24,5 @@ export const addBootCommand: AddCommand = (program, { world, end }) => {
 /** Resolves the arguments. A lone file name, as in `boot trace rack-7.yaml`, selects all machines of that rack. */
 function bootAndRackFile(first: string | undefined, second: string): readonly [string | undefined, string] {
   if (first === undefined) return [undefined, second];
-  return namesFile(first) && namesFile(second) ? [undefined, first] : machineAndRackFile(first, second);
+  return looksLikePath(first) && looksLikePath(second) ? [undefined, first] : machineAndRackFile(first, second);
 }

@@ -2,12 +2,12 @@ import { type Command, Option } from 'commander';
 import type { DiscoverFlags } from '../../actions/boot/discover.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { parseMinutes } from '../../session/parse-options.ts';
-import { starting } from '../../session/rack/new-rack-file.ts';
-import { answering, searching } from '../../session/rack/rack-flags.ts';
+import { withStarterOptions } from '../../session/rack/new-rack-file.ts';
+import { withBootServerOptions, withSearchOptions } from '../../session/rack/rack-flags.ts';
 
 /** Adds the options of commands that discover machines without a rack file. */
-export const discovering = (command: Command): Command =>
-  answering(searching(starting(command)))
+export const withDiscoverOptions = (command: Command): Command =>
+  withBootServerOptions(withSearchOptions(withStarterOptions(command)))
     .requiredOption('--interface <name>', 'provisioning network interface')
     .option('--uki <file>', 'Talos image (UKI) to boot', 'metal-amd64-uki.efi')
     .option('--for <minutes>', 'how long to wait for machines (default: until Ctrl-C)', parseMinutes)
@@ -19,7 +19,7 @@ export const addDiscoverCommand: AddCommand = (program, cli) => {
   const command = program
     .command('discover')
     .description('Network-boot and inventory machines, and write a rack file for them');
-  discovering(command)
+  withDiscoverOptions(command)
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .addHelpText(
       'after',

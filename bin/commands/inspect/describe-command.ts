@@ -2,12 +2,12 @@ import { Option } from 'commander';
 import type { DescribeFlags } from '../../actions/inspect/describe-machine.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { rackFileHere } from '../../session/rack/rack-file-argument.ts';
-import { looking } from '../../session/rack/rack-flags.ts';
+import { withInventoryOptions } from '../../session/rack/rack-flags.ts';
 
 /** `rackwright describe machine`: shows a machine's details, with a reason for each unknown value. */
 export const addDescribeCommand: AddCommand = (program, { world, end }) => {
   const describe = program.command('describe').description('Show details of a resource');
-  looking(
+  withInventoryOptions(
     describe
       .command('machine')
       .argument('<machine>', 'machine name, MAC address, UUID or IP address')

@@ -2,7 +2,7 @@ import { Option } from 'commander';
 import type { JournalFlags } from '../../actions/inspect/journal.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright journal verify|show|compact`: inspects and maintains the journal. */
 export const addJournalCommand: AddCommand = (program, { world, end }) => {
@@ -13,7 +13,7 @@ export const addJournalCommand: AddCommand = (program, { world, end }) => {
     journal
       .command(name)
       .description(description)
-      .argument('[rack-file]', 'path to the rack file', usualRackFile)
+      .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .option('--state <directory>', 'state directory (journal)');
   const load = () => import('../../actions/inspect/journal.ts');
 

@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from 'commander';
 import type { LogsFlags } from '../../actions/inspect/logs.ts';
 import type { AddCommand } from '../../session/cli.ts';
-import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright logs`: prints a machine's kernel or service log. */
 export const addLogsCommand: AddCommand = (program, { world, end }) => {
@@ -9,7 +9,7 @@ export const addLogsCommand: AddCommand = (program, { world, end }) => {
     .command('logs')
     .description('Print the kernel and Talos log of a machine, or the log of a service such as etcd or kubelet')
     .argument('<machine>', 'machine name')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('-f, --follow', 'stream the log until Ctrl-C', false)
     .option('--service <name>', 'print the log of this Talos service')
     .option('--tail <lines>', 'number of recent lines to print when not following; -1 prints all', parseLines, -1)

@@ -2,11 +2,11 @@ import { Option } from 'commander';
 import type { ApplyFlags } from '../../actions/install/apply.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseMinutes } from '../../session/parse-options.ts';
-import { searching, serving } from '../../session/rack/rack-flags.ts';
+import { withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 
 /** `rackwright apply`: runs a plan file from `rackwright plan` if its inputs are unchanged. */
 export const addApplyCommand: AddCommand = (program, cli) => {
-  serving(searching(program.command('apply')))
+  withServeOptions(withSearchOptions(program.command('apply')))
     .description('Apply a plan file, provided that nothing it depends on has changed')
     .argument('<plan-file>', 'file written by rackwright plan')
     .option('-y, --yes', 'skip the confirmation prompt; data loss still requires --confirm', false)

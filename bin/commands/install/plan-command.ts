@@ -3,16 +3,16 @@ import type { PlanFlags } from '../../actions/install/plan-install.ts';
 import type { PlanUpgradeFlags } from '../../actions/upgrade/plan-upgrade.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseMinutes } from '../../session/parse-options.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
-import { comparing, searching, serving } from '../../session/rack/rack-flags.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 import { upgradeOptions } from '../upgrade/upgrade-options.ts';
 
 /** `rackwright plan install|upgrade`: shows a plan and saves it for `rackwright apply`. */
 export const addPlanCommand: AddCommand = (program, cli) => {
   const plan: Command = program.command('plan').description('Create a plan and save it to a file');
-  serving(searching(comparing(plan.command('install'))))
+  withServeOptions(withSearchOptions(withFingerprintOption(plan.command('install'))))
     .description('Plan the installation of a rack; exits with 2 if there are changes')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--out <file>', 'plan file, YAML or JSON by extension (default: NAME.plan.json next to the rack file)')
     .option(
       '--override <check=reason>',
@@ -31,7 +31,7 @@ export const addPlanCommand: AddCommand = (program, cli) => {
   const upgrade = plan
     .command('upgrade')
     .description('Plan a cluster upgrade; exits with 2 if there are changes')
-    .argument('[rack-file]', 'path to the rack file with the desired versions and config', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file with the desired versions and config', defaultRackFile)
     .option('--out <file>', 'plan file, YAML or JSON by extension (default: NAME.plan.json next to the rack file)');
   // Leave out the execution-time flags, which are passed to `rackwright apply` instead.
   for (const option of upgradeOptions())

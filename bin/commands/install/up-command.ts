@@ -2,15 +2,15 @@ import { Option } from 'commander';
 import type { UpFlags } from '../../actions/install/up.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseCount, parseMinutes } from '../../session/parse-options.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
-import { comparing, searching, serving } from '../../session/rack/rack-flags.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 
 /** `rackwright up`: installs a cluster from a rack file and hands it off to Flux. */
 export const addUpCommand: AddCommand = (program, cli) => {
   const command = program
     .command('up')
     .description('Install Talos and Kubernetes on a rack, then hand off to Flux')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--dry-run', 'show the plan without running it; exits with 2 if there are changes', false)
     .option('-y, --yes', 'skip the confirmation prompt; data loss still requires --confirm', false)
     .option(
@@ -26,7 +26,7 @@ export const addUpCommand: AddCommand = (program, cli) => {
     )
     .option('--parallel <count>', 'number of machines to install in parallel (default: 20)', parseCount)
     .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes);
-  serving(searching(comparing(command)))
+  withServeOptions(withSearchOptions(withFingerprintOption(command)))
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .option('--no-tui', 'print plain lines instead of the TUI')
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import { type Disk, machineIdOf } from '../../../core/machines/machine.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
-import { inventoryIn, openInventory } from '../../../rack/index.ts';
+import { inventoryPath, openInventory } from '../../../rack/index.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { runCli } from '../../run-cli.ts';
 
@@ -27,7 +27,7 @@ async function see(...serials: string[]) {
   );
   const links = [{ name: 'eno1', mac, isUp: true, isPhysical: true }];
   const observation = { address: '10.20.0.199', ...inMaintenance, links, disks };
-  const inventory = await openInventory(inventoryIn('/state'), world.files);
+  const inventory = await openInventory(inventoryPath('/state'), world.files);
   const { address } = observation;
   const lastReading = { observation, at: 0 };
   inventory.note({ id: machineIdOf(mac), macs: [mac], address, talos: observation, lastReading });

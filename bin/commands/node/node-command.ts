@@ -1,13 +1,13 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { jsonText } from '../../../core/values/json-text.ts';
+import { safeJson } from '../../../core/values/json-text.ts';
 import { type MacAddress, parseMac } from '../../../core/values/mac-address.ts';
 import type { AcceptFlags } from '../../actions/node/node-accept.ts';
 import type { NodeAddFlags } from '../../actions/node/node-add.ts';
 import type { ReleaseFlags } from '../../actions/node/node-release.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseCount, parseMinutes } from '../../session/parse-options.ts';
-import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
-import { comparing, searching, serving } from '../../session/rack/rack-flags.ts';
+import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 
 /** `rackwright node accept|add|replace|remove|release`: manages the nodes of a running cluster. */
 export const addNodeCommand: AddCommand = (program, cli) => {
@@ -16,7 +16,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     .command('accept')
     .description('Add a discovered machine to the rack file, after showing the new entry')
     .argument('<mac>', 'any MAC address of the machine (see rackwright get machines)', parseMacOption)
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--name <name>', 'machine name (default: the next free name)')
     .addOption(new Option('--role <role>', 'machine role (default: worker)').choices(['controlplane', 'worker']))
     .option('--class <name>', 'class in the rack file that provides the role and disk')
@@ -29,11 +29,11 @@ export const addNodeCommand: AddCommand = (program, cli) => {
       const { nodeAccept } = await import('../../actions/node/node-accept.ts');
       cli.end(await nodeAccept(path, mac, flags, cli.world));
     });
-  changing(
-    comparing(node.command('add')).argument(
+  withPlanOptions(
+    withFingerprintOption(node.command('add')).argument(
       '[rack-file]',
       'path to the rack file that lists the new machines',
-      usualRackFile,
+      defaultRackFile,
     ),
   )
     .description('Install the machines of the rack file that are not yet in the cluster, and join them')
@@ -43,13 +43,13 @@ export const addNodeCommand: AddCommand = (program, cli) => {
       const { nodeAdd } = await import('../../actions/node/node-add.ts');
       cli.end(await nodeAdd(path, flags, cli));
     });
-  changing(comparing(node.command('replace')))
+  withPlanOptions(withFingerprintOption(node.command('replace')))
     .description('Remove a dead node from the cluster and install the machine that now has its rack file entry')
     .argument('<machine>', 'machine name')
     .argument(
       '[rack-file]',
       'path to the rack file, with the mac or uuid and the disk of the new machine',
-      usualRackFile,
+      defaultRackFile,
     )
     .option('--keep-storage', 'keep the node in LINSTOR because its data disks move to the new machine')
     .option('--override <check=reason>', 'override a failed preflight check, with a reason (repeatable)', collect)
@@ -58,10 +58,10 @@ export const addNodeCommand: AddCommand = (program, cli) => {
       const { nodeReplace } = await import('../../actions/node/node-replace.ts');
       cli.end(await nodeReplace(path, machine, flags, cli));
     });
-  changing(node.command('remove'))
+  withPlanOptions(node.command('remove'))
     .description('Remove a node from the cluster and wipe its system disk; a dead machine is held instead of wiped')
     .argument('<machine>', 'machine name')
-    .argument('[rack-file]', 'path to the rack file, which must still list the machine', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file, which must still list the machine', defaultRackFile)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {
       const [machine, path] = machineAndRackFile(first, second);
       const { nodeRemove } = await import('../../actions/node/node-remove.ts');
@@ -71,7 +71,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     .command('release')
     .description('Release a held machine that failed to boot from disk or was removed while unreachable')
     .argument('<machine>', 'machine name')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .requiredOption('--reason <text>', 'cause and fix, recorded in the journal (required)')
     .option(
       '--mac <address>',
@@ -97,12 +97,12 @@ function parseDisk(text: string): string {
   const [, key, value = ''] = /^(serial|wwid|model|transport)=(.+)$/.exec(text) ?? [];
   if (key === undefined)
     throw new InvalidArgumentError('must be KEY=VALUE with the key serial, wwid, model or transport, e.g. serial=S64F');
-  return `${key}: ${jsonText(value)}`;
+  return `${key}: ${safeJson(value)}`;
 }
 
 /** Adds the options of commands that show a plan, prompt and run it. */
-export const changing = (command: Command): Command =>
-  serving(searching(command))
+export const withPlanOptions = (command: Command): Command =>
+  withServeOptions(withSearchOptions(command))
     .option('--dry-run', 'show the plan without running it; exits with 2 if there are changes', false)
     .option('-y, --yes', 'skip the confirmation prompt; data loss still requires --confirm', false)
     .option('--confirm <name>', 'accept data loss on this machine (repeatable)', collect)

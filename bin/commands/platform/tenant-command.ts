@@ -1,6 +1,6 @@
 import type { TenantNewFlags } from '../../actions/platform/tenant-new.ts';
 import type { AddCommand } from '../../session/cli.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright tenant`: manages tenants. */
 export const addTenantCommand: AddCommand = (program, { world, end }) => {
@@ -10,7 +10,7 @@ export const addTenantCommand: AddCommand = (program, { world, end }) => {
     .command('new')
     .description('Generate a tenant in the Flux repository (offline; never overwrites files)')
     .argument('<name>', 'tenant name')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .requiredOption('--cpu <processors>', 'quota for the total CPU requests of its pods, e.g. 8')
     .requiredOption('--memory <amount>', 'memory quota, e.g. 32Gi')
     .option('--storage <amount>', 'storage quota (default: unlimited)')

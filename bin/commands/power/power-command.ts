@@ -6,7 +6,7 @@ import type { PowerStatusFlags } from '../../actions/power/power-status.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { listOutput, parseReason } from '../../session/parse-options.ts';
 import { machinesAndRackFile } from '../../session/rack/rack-file-argument.ts';
-import { changing } from '../node/node-command.ts';
+import { withPlanOptions } from '../node/node-command.ts';
 
 /** `rackwright power`: controls machine power through BMCs or the rack file's `power` setting. */
 export const addPowerCommand: AddCommand = (program, cli) => {
@@ -29,12 +29,12 @@ export const addPowerCommand: AddCommand = (program, cli) => {
     'accept that volumes are unavailable while the machines are off',
     parseReason,
   ] as const;
-  for (const [wish, does] of wishes)
-    changing(wish === 'on' ? add(wish) : add(wish).option(...offlineVolumes))
-      .description(does)
+  for (const [wish, description] of powerActions)
+    withPlanOptions(wish === 'on' ? add(wish) : add(wish).option(...offlineVolumes))
+      .description(description)
       .action(async (words: readonly string[], flags: PowerFlags, command: Command) => {
         const { power: run } = await import('../../actions/power/power.ts');
-        cli.end(await run(wish, ...named(words, command), flags, cli));
+        cli.end(await run(wish, ...requireMachines(words, command), flags, cli));
       });
   add('identify')
     .description('Blink the identify LED of machines')
@@ -42,7 +42,7 @@ export const addPowerCommand: AddCommand = (program, cli) => {
     .option(...state)
     .action(async (words: readonly string[], flags: IdentifyFlags, command: Command) => {
       const { powerIdentify } = await import('../../actions/power/power-identify.ts');
-      cli.end(await powerIdentify(...named(words, command), flags, cli.world));
+      cli.end(await powerIdentify(...requireMachines(words, command), flags, cli.world));
     });
   add('login')
     .description('Store BMC credentials (encrypted) for the given machines, or as the default for all')
@@ -58,14 +58,14 @@ export const addPowerCommand: AddCommand = (program, cli) => {
     });
 };
 
-const wishes = [
+const powerActions = [
   ['on', 'Power on machines, one at a time per power feed'],
   ['off', 'Power off machines; cluster members only if the remaining nodes can tolerate it'],
   ['cycle', 'Power off machines, wait, and power them on again'],
 ] as const;
 
 /** Splits the arguments and requires at least one machine, so that power commands never default to all. */
-function named(words: readonly string[], command: Command) {
+function requireMachines(words: readonly string[], command: Command) {
   const [machines, rackFile] = machinesAndRackFile(words);
   if (machines.length === 0) command.error('error: specify at least one machine');
   return [machines, rackFile] as const;

@@ -1,7 +1,7 @@
 import type { CheckFlags } from '../../actions/upgrade/check-upgrade.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { listOutput } from '../../session/parse-options.ts';
-import { usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright check upgrade`: reports whether machines can be taken down now. */
 export const addCheckCommand: AddCommand = (program, { world, end }) => {
@@ -12,7 +12,7 @@ export const addCheckCommand: AddCommand = (program, { world, end }) => {
     .description(
       'Evaluate all upgrade gates for all machines, most severe first; exits with 0 if every machine can be taken down',
     )
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .addOption(listOutput())
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (rackPath: string, flags: CheckFlags) => {

@@ -1,21 +1,21 @@
-import type { OrderFlags } from '../../actions/upgrade/give-order.ts';
+import type { ControlFlags } from '../../actions/upgrade/give-order.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { parseReason } from '../../session/parse-options.ts';
-import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
+import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
 
 /** `rackwright pause|resume|abort|lock|unlock`: sends a control request to a rack's run from another terminal. */
-export const addOrderCommands: AddCommand = (program, { world, end }) => {
-  const give = async (path: string, order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock', flags: OrderFlags) => {
-    const { tellRuns } = await import('../../actions/upgrade/give-order.ts');
-    end(await tellRuns(path, order, flags, world));
+export const addControlCommands: AddCommand = (program, { world, end }) => {
+  const send = async (path: string, order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock', flags: ControlFlags) => {
+    const { controlRun } = await import('../../actions/upgrade/give-order.ts');
+    end(await controlRun(path, order, flags, world));
   };
   const forRun = (name: 'pause' | 'resume' | 'abort', about: string) =>
     program
       .command(name)
       .description(about)
-      .argument('[rack-file]', 'path to the rack file', usualRackFile)
+      .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .option('--state <directory>', 'state directory (journal)')
-      .action((path: string, flags: OrderFlags) => give(path, name, flags));
+      .action((path: string, flags: ControlFlags) => send(path, name, flags));
   forRun('pause', 'Pause operations on a rack until rackwright resume; machines in progress finish first').option(
     '--reason <text>',
     'reason shown to other operators',
@@ -28,11 +28,11 @@ export const addOrderCommands: AddCommand = (program, { world, end }) => {
       .command(name)
       .description(about)
       .argument('<machine>', 'machine name')
-      .argument('[rack-file]', 'path to the rack file', usualRackFile)
+      .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .option('--state <directory>', 'state directory (journal)')
-      .action((first: string, second: string, flags: OrderFlags) => {
+      .action((first: string, second: string, flags: ControlFlags) => {
         const [machine, path] = machineAndRackFile(first, second);
-        return give(path, name, { ...flags, machine });
+        return send(path, name, { ...flags, machine });
       });
   forMachine('lock', 'Exclude a machine from all operations until rackwright unlock').requiredOption(
     '--reason <text>',

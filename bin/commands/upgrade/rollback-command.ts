@@ -1,8 +1,8 @@
 import type { RollbackFlags } from '../../actions/upgrade/rollback.ts';
 import type { AddCommand } from '../../session/cli.ts';
-import { machineAndRackFile, usualRackFile } from '../../session/rack/rack-file-argument.ts';
-import { changing } from '../node/node-command.ts';
-import { allowanceOptions } from './upgrade-options.ts';
+import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withPlanOptions } from '../node/node-command.ts';
+import { downtimeOptions } from './upgrade-options.ts';
 
 /** `rackwright rollback`: rolls a machine back to its previous Talos version. */
 export const addRollbackCommand: AddCommand = (program, cli) => {
@@ -12,13 +12,13 @@ export const addRollbackCommand: AddCommand = (program, cli) => {
       'Roll a machine back to its previous Talos version and wait until it is healthy, or make the running version the boot default',
     )
     .argument('<machine>', 'machine name')
-    .argument('[rack-file]', 'path to the rack file', usualRackFile)
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option(
       '--boot-menu',
       'for a machine that did not come back: power-cycle it and select the previous boot entry over the serial console',
     );
-  for (const option of allowanceOptions()) command.addOption(option);
-  changing(command).action(async (first: string, second: string, flags: RollbackFlags) => {
+  for (const option of downtimeOptions()) command.addOption(option);
+  withPlanOptions(command).action(async (first: string, second: string, flags: RollbackFlags) => {
     const [machine, path] = machineAndRackFile(first, second);
     const { rollback } = await import('../../actions/upgrade/rollback.ts');
     cli.end(await rollback(path, machine, flags, cli));

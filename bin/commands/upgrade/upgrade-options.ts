@@ -4,7 +4,7 @@ import { parseWindow, type TimeWindow } from '../../../core/values/time-window.t
 import { collect, collectGate, parseCount, parseMinutes, parseReason } from '../../session/parse-options.ts';
 
 /** Options that accept downtime while a machine is down. Each takes a reason, which is recorded in the journal. */
-export const allowanceOptions = (): readonly Option[] => [
+export const downtimeOptions = (): readonly Option[] => [
   new Option(
     '--outage <reason>',
     'accept Kubernetes API downtime while the only control plane reboots; pods on other nodes keep running',
@@ -26,14 +26,14 @@ export const upgradeOptions = (): readonly Option[] => [
   new Option(
     '--workers <number>',
     'number or percentage of workers to upgrade in parallel, e.g. 10% (default: 1)',
-  ).argParser(parseShare),
+  ).argParser(parseWorkerCount),
   new Option('--soak <minutes>', 'how long upgraded machines must stay healthy before the next ones start').argParser(
     parseMinutes,
   ),
   new Option(
     '--window <times>',
     'maintenance window in local time, e.g. 22:00-04:00; no machine is started outside it',
-  ).argParser(parseTimes),
+  ).argParser(parseWindowOption),
   new Option('--stage', 'only pre-pull the installer image on every machine').default(false),
   new Option(
     '--through [releases]',
@@ -51,7 +51,7 @@ export const upgradeOptions = (): readonly Option[] => [
     '--override <gate=reason>',
     'override a gate listed by rackwright check upgrade, with a reason (repeatable)',
   ).argParser(collectGate),
-  ...allowanceOptions(),
+  ...downtimeOptions(),
   new Option(
     '--overwrite-edits <reason>',
     'overwrite machine config changes made directly on a machine (see rackwright diff)',
@@ -68,13 +68,13 @@ export const upgradeOptions = (): readonly Option[] => [
   new Option('--state <directory>', 'state directory (journal and encrypted secrets)'),
 ];
 
-function parseTimes(text: string): TimeWindow {
+function parseWindowOption(text: string): TimeWindow {
   const window = parseWindow(text);
   if (window === undefined) throw new InvalidArgumentError('must be a time range such as 22:00-04:00');
   return window;
 }
 
-function parseShare(text: string): UpgradePace['workers'] {
+function parseWorkerCount(text: string): UpgradePace['workers'] {
   const [, percent] = /^(\d+)%$/.exec(text) ?? [];
   if (percent === undefined) return { count: parseCount(text) };
   if (Number(percent) < 1 || Number(percent) > 100) throw new InvalidArgumentError('must be between 1% and 100%');

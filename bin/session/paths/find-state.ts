@@ -4,7 +4,7 @@ import { stateDirectoryOf } from './state-paths.ts';
 
 /**
  * Finds a rack's state directory for commands that need nothing else from the rack file. It avoids a full parse, so it
- * is fast and works while the file is being edited. Throws the faults of `readRackPlace` if a full parse is needed and
+ * is fast and works while the file is being edited. Throws the faults of `loadRack` if a full parse is needed and
  * fails.
  */
 export async function findState(path: string, flags: { readonly state?: string }, world: World): Promise<string> {
@@ -20,8 +20,8 @@ export async function findState(path: string, flags: { readonly state?: string }
 export async function findName(path: string, flags: { readonly state?: string }, world: World): Promise<string> {
   const name = nameIn((await world.files.readText(resolve(world.workingDirectory, path))) ?? '');
   if (name !== undefined) return name;
-  const { readRackPlace } = await import('../rack/read-rack-place.ts');
-  return (await readRackPlace(path, flags, world)).rackFile.spec.name;
+  const { loadRack } = await import('../rack/read-rack-place.ts');
+  return (await loadRack(path, flags, world)).rackFile.spec.name;
 }
 
 /**

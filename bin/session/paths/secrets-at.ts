@@ -1,9 +1,9 @@
 import { type ClusterSecrets, clusterSecrets } from '../../../rack/index.ts';
-import type { RackPlace } from '../rack/read-rack-place.ts';
+import type { LoadedRack } from '../rack/read-rack-place.ts';
 import type { World } from '../world.ts';
 
 /** Opens the rack's encrypted cluster secrets. */
 export const secretsAt = (
-  { stateDirectory, identityPath }: Pick<RackPlace, 'stateDirectory' | 'identityPath'>,
+  { stateDirectory, identityPath }: Pick<LoadedRack, 'stateDirectory' | 'identityPath'>,
   { files, clock, random }: World,
 ): ClusterSecrets => clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, files, clock, random });

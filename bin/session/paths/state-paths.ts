@@ -9,7 +9,7 @@ export function stateDirectoryOf(rack: string, env: Environment): string {
 }
 
 /** State directory name for machines discovered without a rack file. It is not a DNS label, so no rack can have it. */
-export const withoutRack = '_machines';
+export const racklessStateName = '_machines';
 
 /** Returns the path of the age identity that decrypts the secrets: SOPS_AGE_KEY_FILE if set, else Rackwright's own. */
 export function identityPathOf(env: Environment): string {
@@ -18,7 +18,7 @@ export function identityPathOf(env: Environment): string {
 }
 
 /** Returns the default config path of kubectl (first entry of KUBECONFIG) or talosctl (TALOSCONFIG). */
-export function personalConfigOf(what: 'kubeconfig' | 'talosconfig', env: Environment): string {
+export function userConfigPathOf(what: 'kubeconfig' | 'talosconfig', env: Environment): string {
   const home = env['HOME'] ?? '/root';
   if (what === 'talosconfig') return env['TALOSCONFIG'] ?? join(home, '.talos', 'config');
   return env['KUBECONFIG']?.split(':').find((path) => path !== '') ?? join(home, '.kube', 'config');

@@ -2,7 +2,7 @@ import type { StampedEvent } from '../../../core/event.ts';
 import type { Clock, Files } from '../../../core/ports.ts';
 import { type Millis, millis } from '../../../core/values/millis.ts';
 
-const lookEvery: Millis = millis(300);
+const pollInterval: Millis = millis(300);
 const chunkBytes = 1024 * 1024;
 
 export interface FollowEvents {
@@ -27,21 +27,21 @@ export async function* followEvents({
 }: FollowEvents): AsyncGenerator<StampedEvent> {
   let offset = 0;
   let rest = new Uint8Array();
-  let begun: StampedEvent[] = [];
+  let backlog: StampedEvent[] = [];
   let isCaughtUp = false;
   /**
    * The run being followed and the time of its last yielded event, used to skip duplicates after the log is rewritten.
    */
   let run = '';
   let last = '';
-  let toldUntil = '';
+  let yieldedUntil = '';
   while (!signal.aborted) {
     // Check before reading: a writer that has exited by now has already written everything.
     const wasAlive = await isAlive();
     const added = await readFrom(path, offset, files);
     if (added === undefined) {
       offset = 0;
-      toldUntil = last;
+      yieldedUntil = last;
       rest = new Uint8Array();
       continue;
     }
@@ -52,23 +52,23 @@ export async function* followEvents({
     for (const event of parseEvents(new TextDecoder().decode(bytes.subarray(0, end)))) {
       if (event.type === 'run.started' && `${event.at} ${event.command}` !== run) {
         run = `${event.at} ${event.command}`;
-        toldUntil = '';
+        yieldedUntil = '';
       }
-      if (event.at <= toldUntil) continue;
+      if (event.at <= yieldedUntil) continue;
       last = event.at;
       if (isCaughtUp) yield event;
-      else if (event.type === 'run.started') begun = [event];
-      else begun.push(event);
+      else if (event.type === 'run.started') backlog = [event];
+      else backlog.push(event);
       if (isCaughtUp && event.type === 'run.finished') return;
     }
     if (added.length === chunkBytes) continue;
     if (!isCaughtUp) {
       isCaughtUp = true;
-      yield* begun;
-      if (begun.at(-1)?.type === 'run.finished') return;
+      yield* backlog;
+      if (backlog.at(-1)?.type === 'run.finished') return;
     }
     if (!wasAlive) return;
-    await clock.sleep(lookEvery, signal);
+    await clock.sleep(pollInterval, signal);
   }
 }
 

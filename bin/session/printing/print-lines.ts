@@ -1,11 +1,11 @@
-import { chooseFace, printable } from '../../../ui/index.ts';
+import { chooseRenderer, printable } from '../../../ui/index.ts';
 import type { World } from '../world.ts';
 
 /** Terminal options for plain output: no colour, no TUI, and UTF-8 if the locale supports it. */
-export const lookOf = ({ env }: Pick<World, 'env'>) => chooseFace({ isTty: false, noTui: true, env });
+export const plainStyleOf = ({ env }: Pick<World, 'env'>) => chooseRenderer({ isTty: false, noTui: true, env });
 
 /** Prints lines with terminal control characters replaced. */
 export function printLines(world: Pick<World, 'out' | 'env'>, lines: readonly string[]): void {
-  const look = lookOf(world);
+  const look = plainStyleOf(world);
   for (const line of lines) world.out.write(`${printable(line, look)}\n`);
 }

@@ -1,8 +1,8 @@
-import { jsonText } from '../../../core/values/json-text.ts';
+import { safeJson } from '../../../core/values/json-text.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
 import type { ListOutput } from '../parse-options.ts';
 import type { World } from '../world.ts';
-import { lookOf } from './print-lines.ts';
+import { plainStyleOf } from './print-lines.ts';
 
 /** A list in the form shared by all list commands. */
 export interface Listing<Item> {
@@ -29,18 +29,18 @@ export async function printListing<Item>(
   const { kind, items } = listing;
   const document = { apiVersion: 'rackwright.dev/v1alpha1', kind, items };
   if (output === 'json' || output === 'yaml') world.out.write(await renderDocument(document, output));
-  else for (const line of await partsOf(listing, output, world)) world.out.write(`${line}\n`);
+  else for (const line of await renderListingParts(listing, output, world)) world.out.write(`${line}\n`);
 }
 
 /** Renders the list as separately printable parts: one line or document per item. */
-export async function partsOf<Item>(
+export async function renderListingParts<Item>(
   { items, nameOf, columns }: Omit<Listing<Item>, 'kind'>,
   output: ListOutput,
   world: Pick<World, 'env'>,
 ): Promise<readonly string[]> {
   switch (output) {
     case 'json':
-      return items.map((item) => jsonText(item));
+      return items.map((item) => safeJson(item));
     case 'yaml':
       return Promise.all(items.map(async (item) => `---\n${(await renderDocument(item, output)).trimEnd()}`));
     case 'name':
@@ -50,7 +50,7 @@ export async function partsOf<Item>(
       const shown = columns.filter(({ isWide }) => output === 'wide' || isWide !== true);
       const rows = items.map((item) => shown.map(({ cell }) => cell(item)));
       const heads = shown.map(({ head }) => head);
-      return renderTable(heads, rows, lookOf(world));
+      return renderTable(heads, rows, plainStyleOf(world));
     }
   }
 }

@@ -2,19 +2,19 @@ import { Fault } from '../../../core/fault.ts';
 import type { MachineListReport } from '../../../core/machines/machine-report.ts';
 import {
   addressesToScan,
-  inventoryIn,
+  controlStateOf,
+  inventoryPath,
   openInventory,
-  readOrders,
+  readControlRequests,
   reportMachines,
-  standingOrders,
   subnetScan,
   takeInventory,
 } from '../../../rack/index.ts';
-import { leaveOnInterrupt } from '../leave-on-interrupt.ts';
-import { stateDirectoryOf, withoutRack } from '../paths/state-paths.ts';
+import { handleInterrupts } from '../leave-on-interrupt.ts';
+import { racklessStateName, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
 import type { CollectFlags } from './rack-flags.ts';
-import { readRackPlace } from './read-rack-place.ts';
+import { loadRack } from './read-rack-place.ts';
 
 /**
  * Inspects the configured and discovered machines, saves the inventory and returns a report. Without a rack file,
@@ -27,14 +27,14 @@ export async function collectMachines(
   world: World,
 ): Promise<MachineListReport> {
   const { clock, files, env } = world;
-  const place = path === undefined ? undefined : await readRackPlace(path, flags, world);
+  const place = path === undefined ? undefined : await loadRack(path, flags, world);
   const addresses = addressesToScan({ ranges: flags.scan ?? [], confirmed: flags.confirmScan ?? [] });
-  const stateDirectory = place?.stateDirectory ?? flags.state ?? stateDirectoryOf(withoutRack, env);
+  const stateDirectory = place?.stateDirectory ?? flags.state ?? stateDirectoryOf(racklessStateName, env);
   const reader = flags.cached ? undefined : (await import('./talos-reader.ts')).talosReader(place, world);
-  const leaving = leaveOnInterrupt(world, () => undefined);
+  const leaving = handleInterrupts(world, () => undefined);
   const lock = flags.cached || flags.keeps === false ? undefined : await lockIfFree(stateDirectory, world);
   try {
-    const inventory = await openInventory(inventoryIn(stateDirectory), files);
+    const inventory = await openInventory(inventoryPath(stateDirectory), files);
     const { rack, unidentified } = await takeInventory(
       {
         inventory,
@@ -45,7 +45,7 @@ export async function collectMachines(
       { clock, read: reader?.read },
     );
     if (lock !== undefined) await inventory.flush();
-    const { locked } = standingOrders(await readOrders(stateDirectory, files));
+    const { locked } = controlStateOf(await readControlRequests(stateDirectory, files));
     const now = clock.now().getTime();
     const renderTime = (at: number) => new Date(at).toISOString();
     return {

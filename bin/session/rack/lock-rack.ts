@@ -5,10 +5,10 @@ import type { World } from '../world.ts';
 type Lock = Awaited<ReturnType<World['lock']>>;
 
 /** How long to wait for the agent to release the lock. It stops at once, but a boot in progress may take a while. */
-const patience = minutes(1);
+const agentYieldTimeout = minutes(1);
 
 /** The file with the agent's PID. Only that process is ever asked to release the lock. */
-const markIn = (stateDirectory: string) => `${stateDirectory}/agent.pid`;
+const agentPidPath = (stateDirectory: string) => `${stateDirectory}/agent.pid`;
 
 /**
  * Acquires the rack lock. `rackwright agent` is asked to yield and resumes on its own afterwards; any other holder
@@ -16,20 +16,20 @@ const markIn = (stateDirectory: string) => `${stateDirectory}/agent.pid`;
  */
 export async function lockRack(stateDirectory: string, world: World): Promise<Lock> {
   const since = world.clock.monotonic();
-  for (let isTold = false; ; ) {
+  for (let isYieldRequested = false; ; ) {
     try {
       return await world.lock(stateDirectory);
     } catch (thrown) {
       const isHeld = thrown instanceof Fault && thrown.code === 'platform/held-by-another';
-      if (!isHeld || world.clock.monotonic() - since > patience) throw thrown;
+      if (!isHeld || world.clock.monotonic() - since > agentYieldTimeout) throw thrown;
       const pid = await world.writerOf(stateDirectory);
-      const agent = await world.files.readText(markIn(stateDirectory));
+      const agent = await world.files.readText(agentPidPath(stateDirectory));
       // The holder may have exited in the meantime.
       if (pid !== undefined && String(pid) !== agent) throw thrown;
-      if (!isTold && pid !== undefined) {
-        isTold = true;
-        const { giveOrder } = await import('../../../rack/control/orders.ts');
-        await giveOrder(stateDirectory, { order: 'abort' }, world);
+      if (!isYieldRequested && pid !== undefined) {
+        isYieldRequested = true;
+        const { issueControlRequest } = await import('../../../rack/control/orders.ts');
+        await issueControlRequest(stateDirectory, { order: 'abort' }, world);
       }
       await world.clock.sleep(seconds(0.5));
     }
@@ -40,12 +40,12 @@ export async function lockRack(stateDirectory: string, world: World): Promise<Lo
 export async function lockAsAgent(stateDirectory: string, world: World): Promise<Lock> {
   const lock = await world.lock(stateDirectory);
   const own = await world.writerOf(stateDirectory);
-  await world.files.writeAtomically(markIn(stateDirectory), String(own), 0o600);
+  await world.files.writeAtomically(agentPidPath(stateDirectory), String(own), 0o600);
   return lock;
 }
 
 /** Returns the PID of the process that is changing the rack. The agent changes nothing and is ignored. */
-export async function workerOn(stateDirectory: string, world: World): Promise<number | undefined> {
+export async function activeRunPid(stateDirectory: string, world: World): Promise<number | undefined> {
   const pid = await world.writerOf(stateDirectory);
-  return String(pid) === (await world.files.readText(markIn(stateDirectory))) ? undefined : pid;
+  return String(pid) === (await world.files.readText(agentPidPath(stateDirectory))) ? undefined : pid;
 }

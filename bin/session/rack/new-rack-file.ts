@@ -5,7 +5,7 @@ import { parseIpv4 } from '../../../core/values/ipv4.ts';
 import type { Starter } from '../../../rack/index.ts';
 import type { World } from '../world.ts';
 
-const rackFileThere = defineFault<{ path: string }>('bin/rack-file-there', {
+const rackFileExists = defineFault<{ path: string }>('bin/rack-file-there', {
   kind: 'operator',
   exitCode: 4,
   title: ({ path }) => `File ${path} already exists`,
@@ -23,7 +23,7 @@ export interface StarterFlags {
 }
 
 /** Adds the options of commands that write a starter rack file. */
-export const starting = (command: Command): Command =>
+export const withStarterOptions = (command: Command): Command =>
   command
     .argument('[rack-file]', 'rack file to create; never overwritten', 'rack.yaml')
     .option('--name <name>', 'cluster name', 'rack-1')
@@ -35,7 +35,7 @@ export const starting = (command: Command): Command =>
 /** Resolves the path of a new rack file. Throws `bin/rack-file-there` if it exists. */
 export async function newRackFile(path: string, { files, workingDirectory }: World): Promise<string> {
   const file = resolve(workingDirectory, path);
-  if ((await files.mode(file)) !== undefined) throw rackFileThere({ path });
+  if ((await files.mode(file)) !== undefined) throw rackFileExists({ path });
   return file;
 }
 

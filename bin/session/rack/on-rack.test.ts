@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
-import { heldByAnother } from '../../adapters/platform-faults.ts';
+import { directoryLocked } from '../../adapters/platform-faults.ts';
 import { runCli } from '../../run-cli.ts';
 import type { World } from '../world.ts';
 
@@ -19,7 +19,7 @@ describe('the verbosity of a rack command', () => {
     const cli = new CliWorld();
     ({ said } = cli);
     const held = () =>
-      Promise.reject(heldByAnother({ directory: '/state', pid: 4711 }, { cause: new Error('EEXIST') }));
+      Promise.reject(directoryLocked({ directory: '/state', pid: 4711 }, { cause: new Error('EEXIST') }));
     world = Object.assign(cli, { lock: held });
     await world.files.writeAtomically('/work/rack.yaml', readFileSync('examples/three-nodes/rack.yaml', 'utf8'), 0o644);
   });

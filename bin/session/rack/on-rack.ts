@@ -3,20 +3,20 @@ import type { Event, StampedEvent } from '../../../core/event.ts';
 import { defineFault, type ExitCode, faultFrom, viewOf } from '../../../core/fault.ts';
 import type { PlanView } from '../../../core/plan/plan-view.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { jsonText } from '../../../core/values/json-text.ts';
-import { addressesToScan, giveFingerprints, type RackOptions } from '../../../rack/index.ts';
-import { type Answer, type AskOptions, chooseFace, createFace, createMetrics } from '../../../ui/index.ts';
-import { leaveOnInterrupt } from '../leave-on-interrupt.ts';
+import { safeJson } from '../../../core/values/json-text.ts';
+import { addressesToScan, type RackOptions, withFingerprints } from '../../../rack/index.ts';
+import { type Answer, type ConfirmOptions, chooseRenderer, createMetrics, createRenderer } from '../../../ui/index.ts';
+import { handleInterrupts } from '../leave-on-interrupt.ts';
 import { renderCause } from '../printing/render-cause.ts';
 import { type EventLog, recordEvents } from '../record-events.ts';
 import { serveMetrics } from '../serve-metrics.ts';
 import type { World } from '../world.ts';
 import { lockAsAgent, lockRack } from './lock-rack.ts';
-import type { CompareFlags, SearchFlags, ServeFlags } from './rack-flags.ts';
-import { type RackPlace, readRackPlace } from './read-rack-place.ts';
+import type { FingerprintFlags, SearchFlags, ServeFlags } from './rack-flags.ts';
+import { type LoadedRack, loadRack } from './read-rack-place.ts';
 
 /** The flags shared by all commands that operate on a rack. */
-export interface RackFlags extends SearchFlags, ServeFlags, CompareFlags {
+export interface RackFlags extends SearchFlags, ServeFlags, FingerprintFlags {
   readonly retry?: readonly string[];
   readonly confirm?: readonly string[];
   readonly output: 'text' | 'json';
@@ -37,7 +37,7 @@ export interface RackCommand {
   /**
    * The rack file path as typed, or a function that returns the path or a rack without a file. It may throw a fault.
    */
-  readonly path: string | (() => Promise<string | RackPlace>);
+  readonly path: string | (() => Promise<string | LoadedRack>);
   readonly flags: RackFlags;
   /** The command line as typed. */
   readonly command: string;
@@ -47,22 +47,22 @@ export interface RackCommand {
 }
 
 /** Prompts the operator to approve a plan that has been shown. */
-export type Ask = (plan: PlanView, options: AskOptions) => Promise<Answer>;
+export type ApprovalPrompt = (plan: PlanView, options: ConfirmOptions) => Promise<Answer>;
 
 /**
  * Runs a command on a rack: reads the rack file, locks the state directory, renders events with the appropriate
  * renderer, and maps Ctrl-C to graceful interrupts.
  */
-export async function onRack(
+export async function runRackCommand(
   { path: given, flags, command, readOnly, isAgent }: RackCommand,
   world: World,
-  run: (options: RackOptions, ask: Ask) => Promise<ExitCode>,
+  run: (options: RackOptions, ask: ApprovalPrompt) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const { clock, env, files, out, err, input, talk } = world;
   const isPlain = !flags.tui || talk.quiet === true || talk.verbose === true;
-  const choice = chooseFace({ isTty: out.isTTY === true, output: flags.output, noTui: isPlain, env });
+  const choice = chooseRenderer({ isTty: out.isTTY === true, output: flags.output, noTui: isPlain, env });
   const onInterrupt = choice.kind === 'screen' && input.isTTY === true ? await world.interruptKey() : undefined;
-  const face = createFace({ ...choice, out, err, input, clock, onInterrupt });
+  const renderer = createRenderer({ ...choice, out, err, input, clock, onInterrupt });
   const metrics = createMetrics();
   const inFlight = new Set<string>();
   const early: StampedEvent[] = [];
@@ -71,18 +71,18 @@ export async function onRack(
     if (event.type === 'step.started') inFlight.add(event.step);
     if (event.type === 'step.done' || event.type === 'step.failed') inFlight.delete(event.step);
     const stamped = { ...event, at: clock.now().toISOString() };
-    if (talk.quiet !== true || choice.kind === 'json' || tellsEnd(stamped)) face.show(stamped);
-    if (talk.verbose === true && choice.kind !== 'json') err.write(`${jsonText(stamped)}\n`);
+    if (talk.quiet !== true || choice.kind === 'json' || isShownWhenQuiet(stamped)) renderer.show(stamped);
+    if (talk.verbose === true && choice.kind !== 'json') err.write(`${safeJson(stamped)}\n`);
     metrics.show(stamped);
     if (log === undefined) early.push(stamped);
     else log.note(stamped);
   };
-  const leaving = leaveOnInterrupt(world, () => emit({ type: 'run.interrupted', inFlight: [...inFlight] }));
+  const interrupts = handleInterrupts(world, () => emit({ type: 'run.interrupted', inFlight: [...inFlight] }));
   const held: { release(): Promise<void> }[] = [];
-  let path: string | RackPlace = typeof given === 'string' ? given : '';
+  let path: string | LoadedRack = typeof given === 'string' ? given : '';
   try {
     if (typeof given !== 'string') path = await given();
-    const place = typeof path === 'string' ? await readRackPlace(path, flags, world) : path;
+    const place = typeof path === 'string' ? await loadRack(path, flags, world) : path;
     const { stateDirectory, identityPath } = place;
     const { spec } = place.rackFile;
     checkNames(flags, spec, world);
@@ -102,15 +102,15 @@ export async function onRack(
     }
     log = await recordEvents(stateDirectory, files);
     for (const event of early) log.note(event);
-    const { pause, stop, leave } = leaving;
+    const { pause, stop, leave } = interrupts;
     const options: RackOptions = {
       ...place,
-      rackFile: giveFingerprints(place.rackFile, flags.fingerprint ?? new Map()),
+      rackFile: withFingerprints(place.rackFile, flags.fingerprint ?? new Map()),
       command,
       resumeCommand: withoutRetry(command),
       readOnly,
       ...(flags.parallel === undefined ? {} : { parallel: flags.parallel }),
-      ...lookingWith(flags),
+      ...searchOptions(flags),
       ...(flags.discover === undefined ? {} : { discoverFor: flags.discover }),
       allowInterfaces: flags.allowInterface ?? [],
       writer: lock.writer,
@@ -120,7 +120,7 @@ export async function onRack(
       pause,
       stop,
     };
-    return await run(options, (plan, asked) => face.askToWrite(plan, asked, pause));
+    return await run(options, (plan, asked) => renderer.confirmPlan(plan, asked, pause));
   } catch (thrown) {
     const fault = faultFrom(thrown);
     // If another run holds the lock, suggest watching it.
@@ -131,15 +131,15 @@ export async function onRack(
     emit({ type: 'run.finished', outcome: 'not started', exitCode, ...next, fault: viewOf(fault) });
     return fault.exitCode;
   } finally {
-    leaving.forget();
+    interrupts.forget();
     await log?.close();
     for (const lock of held) await lock.release();
-    await face.close();
+    await renderer.close();
   }
 }
 
 /** The events that `--quiet` still shows: failures, interrupts and non-zero outcomes. */
-const tellsEnd = (event: Event) =>
+const isShownWhenQuiet = (event: Event) =>
   event.type === 'step.failed' ||
   event.type === 'run.interrupted' ||
   (event.type === 'run.finished' && event.exitCode !== 0);
@@ -163,7 +163,7 @@ function checkNames(
 }
 
 /** Resolves where to search for machines. A range that lacks a required `--confirm-scan` is refused up front. */
-function lookingWith({ scan = [], confirmScan = [], address = [] }: SearchFlags): Pick<RackOptions, 'looking'> {
+function searchOptions({ scan = [], confirmScan = [], address = [] }: SearchFlags): Pick<RackOptions, 'looking'> {
   const addresses = addressesToScan({ ranges: scan, confirmed: confirmScan });
   if (addresses.length === 0 && address.length === 0) return {};
   return { looking: { addresses: address, ...(addresses.length === 0 ? {} : { scan: addresses }) } };

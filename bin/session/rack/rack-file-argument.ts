@@ -2,13 +2,13 @@ import { resolve } from 'node:path';
 import type { World } from '../world.ts';
 
 /** The default rack file, relative to the working directory. */
-export const usualRackFile = 'rack.yaml';
+export const defaultRackFile = 'rack.yaml';
 
 type Reading = Pick<World, 'files' | 'workingDirectory'>;
 
 /** Returns `rack.yaml` if it exists, for commands that also work without a rack file. */
 export async function rackFileHere({ files, workingDirectory }: Reading): Promise<string | undefined> {
-  return (await files.mode(resolve(workingDirectory, usualRackFile))) === undefined ? undefined : usualRackFile;
+  return (await files.mode(resolve(workingDirectory, defaultRackFile))) === undefined ? undefined : defaultRackFile;
 }
 
 /**
@@ -16,7 +16,7 @@ export async function rackFileHere({ files, workingDirectory }: Reading): Promis
  * machine name never looks like a file name.
  */
 export function machineAndRackFile(first: string, second: string): readonly [machine: string, rackFile: string] {
-  return namesFile(first) && !namesFile(second) ? [second, first] : [first, second];
+  return looksLikePath(first) && !looksLikePath(second) ? [second, first] : [first, second];
 }
 
 /** Splits arguments into machine names and an optional trailing rack file. */
@@ -24,10 +24,10 @@ export function machinesAndRackFile(
   words: readonly string[],
 ): readonly [machines: readonly string[], rackFile: string] {
   const last = words.at(-1);
-  return last !== undefined && namesFile(last) ? [words.slice(0, -1), last] : [words, usualRackFile];
+  return last !== undefined && looksLikePath(last) ? [words.slice(0, -1), last] : [words, defaultRackFile];
 }
 
-export const namesFile = (text: string) => /\/|\.(ya?ml|json)$/.test(text);
+export const looksLikePath = (text: string) => /\/|\.(ya?ml|json)$/.test(text);
 
 /** Accepts another file and a rack file in either order. The rack file is recognized by its `kind`. */
 export async function fileAndRackFile(

@@ -27,7 +27,7 @@ export interface ServeFlags {
   readonly metrics?: Endpoint;
 }
 
-export const searching = (command: Command): Command =>
+export const withSearchOptions = (command: Command): Command =>
   command
     .option('--scan <cidr>', 'scan a subnet for machines (repeatable)', collect)
     .option(
@@ -38,12 +38,12 @@ export const searching = (command: Command): Command =>
     .option('--address <address>', 'probe this address for a machine (repeatable)', collectAddress);
 
 /** `--fingerprint cp-1=…`: the certificate fingerprint shown on each machine's console. */
-export interface CompareFlags {
+export interface FingerprintFlags {
   readonly fingerprint?: ReadonlyMap<string, string>;
 }
 
 /** Adds the option of commands that apply machine configs or plan to. */
-export const comparing = (command: Command): Command =>
+export const withFingerprintOption = (command: Command): Command =>
   command.option(
     '--fingerprint <machine=fingerprint>',
     "certificate fingerprint shown on the machine's console; no config is sent if it differs (repeatable)",
@@ -51,13 +51,13 @@ export const comparing = (command: Command): Command =>
   );
 
 /** Adds the options of commands that inspect machines. */
-export const looking = (command: Command): Command =>
-  searching(command)
+export const withInventoryOptions = (command: Command): Command =>
+  withSearchOptions(command)
     .option('--cached', 'show the cached inventory without contacting machines', false)
     .option('--state <directory>', 'state directory (inventory of discovered machines)');
 
-export const serving = (command: Command): Command =>
-  answering(
+export const withServeOptions = (command: Command): Command =>
+  withBootServerOptions(
     command.option(
       '--discover <minutes>',
       'let machines that are not in the rack file boot for this long',
@@ -66,7 +66,7 @@ export const serving = (command: Command): Command =>
   );
 
 /** Adds the options of commands that run the boot server. */
-export const answering = (command: Command): Command =>
+export const withBootServerOptions = (command: Command): Command =>
   command
     .option(
       '--allow-interface <name>',

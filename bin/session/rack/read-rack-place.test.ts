@@ -5,7 +5,7 @@ import { Journal } from '../../../core/journal/journal.ts';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import { machineIdOf } from '../../../core/machines/machine.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
-import { inventoryIn, openInventory } from '../../../rack/index.ts';
+import { inventoryPath, openInventory } from '../../../rack/index.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { runCli } from '../../run-cli.ts';
 
@@ -39,7 +39,7 @@ beforeEach(async () => {
     },
   });
   await journal.append({ type: 'step.confirmed', step: 'install/storage-4' });
-  const inventory = await openInventory(inventoryIn('/state'), files);
+  const inventory = await openInventory(inventoryPath('/state'), files);
   const observation = { ...inMaintenance, address: '10.20.0.53', mode: 'configured' as const, links: [] };
   inventory.note({ id: machineIdOf(mac), macs: [mac], lastReading: { at: 1, observation } });
   await inventory.flush();

@@ -1,12 +1,18 @@
 import { dirname, resolve } from 'node:path';
 import type { PowerLogin } from '../../../pxe/index.ts';
-import { type BucketLogin, loadRackFile, type RackFile, rackFileMissing, recallRackFile } from '../../../rack/index.ts';
+import {
+  type BucketCredentials,
+  loadRackFile,
+  type RackFile,
+  rackFileMissing,
+  withClassMachines,
+} from '../../../rack/index.ts';
 import { assetCacheOf } from '../paths/cache-paths.ts';
 import { identityPathOf, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
 
 /** A loaded rack file and the paths and credentials that belong to it. */
-export interface RackPlace {
+export interface LoadedRack {
   readonly rackFile: RackFile;
   /** Folder of the rack file. */
   readonly directory: string;
@@ -17,18 +23,18 @@ export interface RackPlace {
   /** BMC credentials from the environment. */
   readonly powerLogin?: PowerLogin;
   /** Backup bucket credentials from the environment. */
-  readonly bucketLogin?: BucketLogin;
+  readonly bucketLogin?: BucketCredentials;
 }
 
 /**
  * Loads a rack file with its patch files and the machines that its classes have selected. Throws
  * `installer/rack-file-missing` or `installer/rack-file-invalid`.
  */
-export async function readRackPlace(
+export async function loadRack(
   path: string,
   flags: { readonly state?: string },
   { files, env, workingDirectory }: Pick<World, 'files' | 'env' | 'workingDirectory'>,
-): Promise<RackPlace> {
+): Promise<LoadedRack> {
   const file = resolve(workingDirectory, path);
   const text = await files.readText(file);
   if (text === undefined) throw rackFileMissing({ file: path });
@@ -42,7 +48,7 @@ export async function readRackPlace(
   return {
     ...(user === undefined || password === undefined ? {} : { powerLogin: { user, password } }),
     ...(keyId === undefined || secret === undefined ? {} : { bucketLogin: { keyId, secret } }),
-    rackFile: await recallRackFile(rackFile, stateDirectory, files),
+    rackFile: await withClassMachines(rackFile, stateDirectory, files),
     directory,
     stateDirectory,
     identityPath: identityPathOf(env),

@@ -1,12 +1,12 @@
-import { clusterSecrets, knockAtTalos, readTalos } from '../../../rack/index.ts';
+import { clusterSecrets, probeTalosApi, readTalos } from '../../../rack/index.ts';
 import type { World } from '../world.ts';
-import type { RackPlace } from './read-rack-place.ts';
+import type { LoadedRack } from './read-rack-place.ts';
 
 /** Creates a Talos reader that uses the rack's secrets, if any. This module is expensive to load. */
-export function talosReader(place: RackPlace | undefined, world: World) {
+export function talosReader(place: LoadedRack | undefined, world: World) {
   const keys = async () => {
     if (place === undefined) return undefined;
     return clusterSecrets({ path: `${place.stateDirectory}/secrets.age`, ...place, ...world }).keys();
   };
-  return { read: readTalos({ keys }), knock: knockAtTalos };
+  return { read: readTalos({ keys }), knock: probeTalosApi };
 }

@@ -1,11 +1,11 @@
 import { dirname, join, resolve } from 'node:path';
-import type { Order } from '../../../cluster/index.ts';
+import type { InstanceFolder } from '../../../cluster/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
-import { hintAtResources } from '../hint-at-resources.ts';
+import { warnIfNotInKustomization } from '../hint-at-resources.ts';
 import { printLines } from '../printing/print-lines.ts';
 import type { World } from '../world.ts';
 
-const orderThere = defineFault<{ file: string }>('bin/order-there', {
+const manifestExists = defineFault<{ file: string }>('bin/order-there', {
   kind: 'operator',
   exitCode: 4,
   title: ({ file }) => `${file} already exists`,
@@ -24,25 +24,25 @@ const tenantMissing = defineFault<{ folder: string }>('bin/tenant-missing', {
 /**
  * Writes a tenant's or service's manifests to the repository, or prints them if no folder is given. Never overwrites.
  */
-export async function writeOrder(order: Order, out: string | undefined, world: World): Promise<ExitCode> {
+export async function writeManifests(order: InstanceFolder, out: string | undefined, world: World): Promise<ExitCode> {
   const { folder, files: ordered, within, remarks } = order;
   if (out === undefined) {
     for (const { path, text } of ordered) world.out.write(`---\n# ${path}\n${text}`);
     return 0;
   }
   const { files, workingDirectory } = world;
-  const placeOf = (path: string) => resolve(workingDirectory, out, path);
-  if (within !== undefined && (await files.mode(placeOf(`${within}/kustomization.yaml`))) === undefined) {
+  const pathOf = (path: string) => resolve(workingDirectory, out, path);
+  if (within !== undefined && (await files.mode(pathOf(`${within}/kustomization.yaml`))) === undefined) {
     throw tenantMissing({ folder: join(out, within) });
   }
   for (const { path } of ordered) {
-    if ((await files.mode(placeOf(path))) !== undefined) throw orderThere({ file: join(out, path) });
+    if ((await files.mode(pathOf(path))) !== undefined) throw manifestExists({ file: join(out, path) });
   }
   for (const { path, text } of ordered) {
-    await files.makeDirectory(dirname(placeOf(path)), 0o755);
-    await files.writeAtomically(placeOf(path), text, 0o644);
+    await files.makeDirectory(dirname(pathOf(path)), 0o755);
+    await files.writeAtomically(pathOf(path), text, 0o644);
   }
   printLines(world, [`Wrote ${join(out, folder)}. Commit and push for Flux to reconcile.`, ...remarks]);
-  await hintAtResources(out, folder, world);
+  await warnIfNotInKustomization(out, folder, world);
   return 0;
 }

@@ -7,11 +7,11 @@ export const ferretdbImages = {
   database: 'ghcr.io/ferretdb/postgres-documentdb:17-0.107.0-ferretdb-2.7.0',
 };
 
-export interface FerretdbWish {
+export interface FerretdbOptions {
   readonly name: string;
   readonly namespace: string;
   readonly replicas: number | Unquoted;
-  readonly hasCopies: boolean | Unquoted;
+  readonly hasMultipleReplicas: boolean | Unquoted;
   readonly storage: { readonly size: string; readonly storageClass: string };
   /** Per database replica. */
   readonly resources?: object;
@@ -25,10 +25,10 @@ export function ferretdbObjects({
   name,
   namespace,
   replicas,
-  hasCopies,
+  hasMultipleReplicas,
   storage,
   resources,
-}: FerretdbWish): KubeObject[] {
+}: FerretdbOptions): KubeObject[] {
   const labels = { 'app.kubernetes.io/name': name };
   const database = `${name}-db`;
   /** Reads from the superuser Secret that the database operator creates. */
@@ -48,7 +48,7 @@ export function ferretdbObjects({
         postgresGID: 999,
         enableSuperuserAccess: true,
         // With a single replica, a PodDisruptionBudget would block every drain.
-        enablePDB: hasCopies,
+        enablePDB: hasMultipleReplicas,
         storage,
         // Otherwise both replicas could end up on local volumes of the same node.
         affinity: { podAntiAffinityType: 'required' },

@@ -14,7 +14,7 @@ export const ferretdb: Component = {
       name: 'ferretdb',
       namespace,
       replicas: replicas(2),
-      hasCopies: replicas(2) > 1,
+      hasMultipleReplicas: replicas(2) > 1,
       storage: { size: '10Gi', storageClass: 'local' },
     }),
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],

@@ -5,7 +5,7 @@ import { flux } from './flux.ts';
  * Explains why the Flux in a manifest cannot install a platform. A manifest without a version label is assumed to be
  * recent enough.
  */
-export function fluxLacks(manifest: readonly KubeObject[]): string | undefined {
+export function fluxManifestProblem(manifest: readonly KubeObject[]): string | undefined {
   for (const { kind, name } of flux.watches) {
     const controller = manifest.find((one) => one.kind === kind && one.metadata.name === name);
     if (controller === undefined) return `it has no ${name}`;

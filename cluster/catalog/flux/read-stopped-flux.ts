@@ -8,7 +8,7 @@ import { flux } from './flux.ts';
  * Returns a status line for Flux while one of its controllers is not ready. The status of Flux objects is stale in that
  * case.
  */
-export async function readStoppedFlux(
+export async function readUnreadyFlux(
   client: Pick<KubeClient, 'list'>,
   signal?: AbortSignal,
 ): Promise<readonly LayerState[]> {

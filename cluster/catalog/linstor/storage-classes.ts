@@ -1,4 +1,4 @@
-import { usualPool } from '../../../core/rack-spec/keys/storage.ts';
+import { defaultPool } from '../../../core/rack-spec/keys/storage.ts';
 import { forPool } from '../../../core/rack-spec/pools-of.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { PlatformFacts, PoolFacts } from '../platform-facts.ts';
@@ -17,8 +17,8 @@ export const storageClasses = ({
   copies,
 }: Pick<PlatformFacts, 'storageNodes' | 'pools' | 'copies'>): readonly KubeObject[] => [
   ...[
-    pools.find(({ name }) => name === usualPool) ?? { name: usualPool, nodes: storageNodes, zones: 0 },
-    ...pools.filter(({ name }) => name !== usualPool),
+    pools.find(({ name }) => name === defaultPool) ?? { name: defaultPool, nodes: storageNodes, zones: 0 },
+    ...pools.filter(({ name }) => name !== defaultPool),
   ].flatMap((pool) => classesOf(pool, copies)),
   {
     apiVersion: 'snapshot.storage.k8s.io/v1',
@@ -49,7 +49,7 @@ function classesOf(
   };
   return [
     storageClass(
-      { name: forPool('replicated', name), driver, isDefault: name === usualPool },
+      { name: forPool('replicated', name), driver, isDefault: name === defaultPool },
       nodes > 1 ? onSeveral : onOneNode,
       'Immediate',
     ),

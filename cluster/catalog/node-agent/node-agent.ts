@@ -6,7 +6,7 @@ export const nodeAgent: Component = {
   title: 'Node agent',
   purpose: 'keeps the `nodeAgent` image cached on every node in case its registry is down',
   note: 'Added automatically when the rack file sets `nodeAgent`.',
-  objects: ({ agentImage }) => (agentImage === undefined ? [] : [keeper(agentImage)]),
+  objects: ({ agentImage }) => (agentImage === undefined ? [] : [imageCacheDaemonSet(agentImage)]),
   after: ['network'],
   images: [],
 };
@@ -18,7 +18,7 @@ const labels = { 'app.kubernetes.io/name': name };
  * An idle DaemonSet: the kubelet never garbage-collects the image of a running container. It is unprivileged; only the
  * pods that run commands have privileges.
  */
-const keeper = (image: string): KubeObject => ({
+const imageCacheDaemonSet = (image: string): KubeObject => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: { name, namespace: 'kube-system' },

@@ -5,7 +5,7 @@ import { nodeAgent } from './node-agent.ts';
 export function withNodeAgent(spec: RackSpec): RackSpec {
   const { platform } = spec;
   if (spec.nodeAgent === undefined || platform === undefined) return spec;
-  const isSaid = [...platform.with, ...platform.without].includes(nodeAgent.id);
-  if (isSaid || ['none', 'cozystack'].includes(platform.profile)) return spec;
+  const isExplicit = [...platform.with, ...platform.without].includes(nodeAgent.id);
+  if (isExplicit || ['none', 'cozystack'].includes(platform.profile)) return spec;
   return { ...spec, platform: { ...platform, with: [...platform.with, nodeAgent.id] } };
 }

@@ -1,4 +1,4 @@
-import { usualPool } from '../../../core/rack-spec/keys/storage.ts';
+import { defaultPool } from '../../../core/rack-spec/keys/storage.ts';
 import { forPool } from '../../../core/rack-spec/pools-of.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { PoolFacts } from '../platform-facts.ts';
@@ -14,7 +14,7 @@ export const localClass = (
   parameters: Readonly<Record<string, string>>,
 ): KubeObject => ({
   ...storageClass(
-    { name: forPool('local', name), driver, isDefault: name === usualPool },
+    { name: forPool('local', name), driver, isDefault: name === defaultPool },
     parameters,
     'WaitForFirstConsumer',
   ),

@@ -1,6 +1,6 @@
-import { namesPools, type PoolSpec, poolsOf } from '../../../core/rack-spec/pools-of.ts';
+import { declaresPools, type PoolSpec, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { Component, NodeNeeds } from '../component.ts';
+import type { Component, NodeRequirements } from '../component.ts';
 import { linstor } from '../linstor/linstor.ts';
 
 const modules = (...names: string[]) => ({ machine: { kernel: { modules: names.map((name) => ({ name })) } } });
@@ -28,13 +28,16 @@ devices {
  * Lists what the pools require of the machines, beyond the needs of these components. Empty for a rack that uses bare
  * selectors only to protect disks.
  */
-export function storageNeeds(spec: RackSpec, components: readonly Pick<Component, 'id'>[]): readonly NodeNeeds[] {
+export function storageRequirements(
+  spec: RackSpec,
+  components: readonly Pick<Component, 'id'>[],
+): readonly NodeRequirements[] {
   const owners = [...spec.machines, ...Object.values(spec.classes ?? {})];
   const hasLinstor = components.includes(linstor);
-  if (!hasLinstor && spec.storage === undefined && !owners.some(namesPools)) return [];
+  if (!hasLinstor && spec.storage === undefined && !owners.some(declaresPools)) return [];
   const isLocal = spec.storage?.driver === 'local';
   const some = (fits: (pool: PoolSpec) => boolean) => owners.flatMap(poolsOf).some(fits);
-  const table: readonly (readonly [boolean, NodeNeeds])[] = [
+  const table: readonly (readonly [boolean, NodeRequirements])[] = [
     [true, { config: { machine: { files: [lvmFilter] } } }],
     [!isLocal && !hasLinstor, linstor.node ?? {}],
     [isLocal && some(({ kind }) => kind === 'lvm-thin'), { config: modules('dm-thin-pool') }],

@@ -1,4 +1,4 @@
-import { usualPool } from '../../../core/rack-spec/keys/storage.ts';
+import { defaultPool } from '../../../core/rack-spec/keys/storage.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Component } from '../component.ts';
 import { platformFacts } from '../platform-facts.ts';
@@ -12,8 +12,8 @@ export function storageProblems(spec: RackSpec, components: readonly Component[]
   const refuse = (path: string, message: string) => problems.push({ path: path.split('.'), message });
   for (const { name, nodes } of pools.filter((pool) => pool.nodes < replicas))
     refuse('storage.replicas', `exceeds the number of machines with pool ${name}; allowed: at most ${nodes}`);
-  if (has('linstor') && pools.length > 0 && pools.every(({ name }) => name !== usualPool))
-    refuse('platform', `stores its volumes in pool ${usualPool}, which no machine has; allowed: a pool of that name`);
+  if (has('linstor') && pools.length > 0 && pools.every(({ name }) => name !== defaultPool))
+    refuse('platform', `stores its volumes in pool ${defaultPool}, which no machine has; allowed: a pool of that name`);
   if (has('node-agent') && spec.nodeAgent === undefined)
     refuse('platform.with', 'node-agent has no image; allowed: an image under nodeAgent');
   if (driver !== 'local' || spec.platform === undefined) return problems;

@@ -2,7 +2,7 @@ import { defineFault, type Fault, type FaultDefinition } from '../../../core/fau
 import { dig, digList, digText } from '../kube-object.ts';
 
 /** Describes a request for fault messages. */
-export interface Asked {
+export interface RequestContext {
   readonly server: string;
   /** The operation: `apply Deployment flux-system/flux`. */
   readonly what: string;
@@ -10,21 +10,22 @@ export interface Asked {
   readonly isSecret: boolean;
 }
 
-type Answered = Asked & { readonly why: string };
+type RequestFailure = RequestContext & { readonly why: string };
 const stateUnknown = () => 'It is unknown whether the request took effect; retrying is safe.';
 const nothingChanged = () => 'The API refused the request and changed nothing.';
 
-const unreachable = defineFault<Answered>('kube/unreachable', {
+const unreachable = defineFault<RequestFailure>('kube/unreachable', {
   kind: 'environment',
   title: ({ server, what, why }) => `The Kubernetes API at ${server} is unreachable (${what}): ${why}`,
   state: stateUnknown,
   remedy: ({ server }) => `Check that ${server} is reachable from here and that a control plane node is up.`,
 });
 
-const mayPass = { kind: 'environment', state: nothingChanged } as const;
-const mustChange = { kind: 'operator', state: nothingChanged } as const;
-const title = ({ what, why }: Answered) => `Kubernetes API request failed (${what}): ${why}`;
-const define = (code: string, rest: Omit<FaultDefinition<Answered>, 'title'>) => defineFault(code, { title, ...rest });
+const transient = { kind: 'environment', state: nothingChanged } as const;
+const permanent = { kind: 'operator', state: nothingChanged } as const;
+const title = ({ what, why }: RequestFailure) => `Kubernetes API request failed (${what}): ${why}`;
+const define = (code: string, rest: Omit<FaultDefinition<RequestFailure>, 'title'>) =>
+  defineFault(code, { title, ...rest });
 
 const unavailable = define('kube/unavailable', {
   kind: 'environment',
@@ -32,27 +33,27 @@ const unavailable = define('kube/unavailable', {
   remedy: () => 'Wait: the API server or one of its backends is not ready. If this persists, check the control plane.',
 });
 const notFound = define('kube/not-found', {
-  ...mayPass,
+  ...transient,
   remedy: () => 'Wait: the kind is not served yet, or the namespace does not exist yet.',
 });
 const forbidden = define('kube/forbidden', {
-  ...mustChange,
+  ...permanent,
   remedy: () => 'Use an administrator kubeconfig for this cluster.',
 });
 const rejected = define('kube/rejected', {
-  ...mustChange,
+  ...permanent,
   remedy: () => 'Fix the object as the message describes. If Rackwright generated it, report a bug.',
 });
 const conflict = define('kube/conflict', {
-  ...mustChange,
+  ...permanent,
   remedy: () =>
     'Decide which field manager should own these fields: remove them from the other manager, or leave the object to it. Rackwright does not force conflicts.',
 });
 
 /** Maps responses to faults. The first matching row wins. */
-const answers: readonly {
+const responseFaults: readonly {
   readonly fits: (code: number, status: unknown) => boolean;
-  readonly fault: (details: Answered) => Fault;
+  readonly fault: (details: RequestFailure) => Fault;
 }[] = [
   { fits: (code, status) => code === 409 && conflictsOf(status).length > 0, fault: conflict },
   { fits: (code, status) => code === 403 && hasCause(status, 'NamespaceTerminating'), fault: unavailable },
@@ -68,23 +69,23 @@ const answers: readonly {
 ];
 
 /** Converts a non-2xx response to a fault. `status` is its body, normally a Kubernetes `Status`. */
-export function faultOfAnswer(asked: Asked, code: number, status: unknown): Fault {
+export function faultFromResponse(request: RequestContext, code: number, status: unknown): Fault {
   const reason = digText(status, 'reason') ?? `HTTP ${code}`;
-  const message = asked.isSecret ? undefined : digText(status, 'message');
-  const owners = asked.isSecret ? [] : conflictsOf(status);
-  const said = message === undefined ? reason : `${reason}: ${message}`;
-  const why = isOfNoKind(code, status)
+  const message = request.isSecret ? undefined : digText(status, 'message');
+  const owners = request.isSecret ? [] : conflictsOf(status);
+  const detail = message === undefined ? reason : `${reason}: ${message}`;
+  const why = isUnknownKind(code, status)
     ? 'the server does not have this resource type'
     : owners.length > 0
       ? owners.join('; ')
-      : said;
-  const row = answers.find(({ fits }) => fits(code, status));
-  return (row?.fault ?? rejected)({ ...asked, why });
+      : detail;
+  const row = responseFaults.find(({ fits }) => fits(code, status));
+  return (row?.fault ?? rejected)({ ...request, why });
 }
 
 /** The fault for a request that got no response. */
-export function faultOfSilence(asked: Asked, why: string): Fault {
-  return unreachable({ ...asked, why });
+export function unreachableFault(request: RequestContext, why: string): Fault {
+  return unreachable({ ...request, why });
 }
 
 /** Lists each field manager conflict as the API reports it: the manager and the field. */
@@ -101,7 +102,7 @@ export function ownersIn({ message }: Pick<Fault, 'message'>): readonly string[]
 }
 
 /** An unknown group gives a plain-text 404. An unknown kind in a known group gives a `Status` that names no object. */
-const isOfNoKind = (code: number, status: unknown) => code === 404 && dig(status, 'details', 'name') === undefined;
+const isUnknownKind = (code: number, status: unknown) => code === 404 && dig(status, 'details', 'name') === undefined;
 
 const causesOf = (status: unknown) => digList(status, 'details', 'causes');
 const hasCause = (status: unknown, reason: string) => causesOf(status).some((cause) => dig(cause, 'reason') === reason);

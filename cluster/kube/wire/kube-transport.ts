@@ -1,9 +1,9 @@
 import { Agent } from 'node:https';
 import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
-import { askOverHttps } from './ask-over-https.ts';
+import { httpsRequest } from './ask-over-https.ts';
 import { execInPod, type PodCommand } from './exec-in-pod.ts';
-import { type Asked, faultOfAnswer, faultOfSilence } from './kube-faults.ts';
+import { faultFromResponse, type RequestContext, unreachableFault } from './kube-faults.ts';
 import type { Exec, KubeConfig } from './kube-library.ts';
 
 export interface KubeRequest {
@@ -46,7 +46,7 @@ const badKubeconfig = defineFault<{ why: string }>('kube/kubeconfig', {
   remedy: () => 'Regenerate the kubeconfig from the cluster secrets.',
 });
 
-const usualDeadline: Millis = seconds(10);
+const defaultDeadline: Millis = seconds(10);
 
 /** The server may have closed a connection that was idle for longer, which would fail the next request. */
 const idleLimit: Millis = seconds(4);
@@ -61,7 +61,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
   let opened: Promise<Opened> | undefined;
   const pool = new Agent({ keepAlive: true, timeout: idleLimit });
 
-  const ask = async (
+  const sendRequest = async (
     { config, server }: Opened,
     { method, path, contentType, body }: KubeRequest,
     signal: AbortSignal,
@@ -70,50 +70,54 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
     const options = { method, signal, headers: { Accept: 'application/json', 'User-Agent': 'rackwright', ...type } };
     await config.applyToHTTPSOptions(options);
     // The library's agent has no keep-alive, but it is needed for proxy support.
-    const way = config.getCurrentCluster()?.proxyUrl === undefined ? { agent: pool } : {};
-    return askOverHttps(`${server}${path}`, { ...options, ...way }, body);
+    const agentOption = config.getCurrentCluster()?.proxyUrl === undefined ? { agent: pool } : {};
+    return httpsRequest(`${server}${path}`, { ...options, ...agentOption }, body);
   };
 
   const opening = () => (opened ??= open(kubeconfigText, at));
-  const askedOf = async ({ what, isSecret = false }: Pick<KubeRequest, 'what' | 'isSecret'>): Promise<Asked> => ({
+  const contextOf = async ({
+    what,
+    isSecret = false,
+  }: Pick<KubeRequest, 'what' | 'isSecret'>): Promise<RequestContext> => ({
     server: (await opening()).server,
     what,
     isSecret,
   });
 
-  const inTime = async <T>(
+  const withDeadline = async <T>(
     request: Pick<KubeRequest, 'what' | 'isSecret' | 'deadline'>,
     signal: AbortSignal | undefined,
     work: (opened: Opened, ended: AbortSignal) => Promise<T>,
   ): Promise<T> => {
-    const asked = await askedOf(request);
-    const { deadline = usualDeadline } = request;
+    const context = await contextOf(request);
+    const { deadline = defaultDeadline } = request;
     const late = AbortSignal.timeout(deadline);
     try {
       return await work(await opening(), signal === undefined ? late : AbortSignal.any([signal, late]));
     } catch (thrown) {
-      if (signal?.aborted === true) throw faultOfSilence(asked, 'the request was cancelled');
-      throw faultOfSilence(asked, late.aborted ? `timed out after ${deadline / 1000} s` : sentenceOf(thrown));
+      if (signal?.aborted === true) throw unreachableFault(context, 'the request was cancelled');
+      throw unreachableFault(context, late.aborted ? `timed out after ${deadline / 1000} s` : rootCauseMessage(thrown));
     }
   };
 
   const transport: KubeTransport = {
-    exchange: (request, signal) => inTime(request, signal, (access, ended) => ask(access, request, ended)),
+    exchange: (request, signal) =>
+      withDeadline(request, signal, (access, ended) => sendRequest(access, request, ended)),
     exec: (command, signal) =>
-      inTime({ ...command, what: `exec in Pod ${command.namespace}/${command.pod}` }, signal, ({ exec }, ended) =>
+      withDeadline({ ...command, what: `exec in Pod ${command.namespace}/${command.pod}` }, signal, ({ exec }, ended) =>
         execInPod(exec, command, ended),
       ),
     async send(request, signal) {
       const { code, body } = await transport.exchange(request, signal);
       if (isSuccess(code)) return body;
-      throw faultOfAnswer(await askedOf(request), code, parseStatus(body));
+      throw faultFromResponse(await contextOf(request), code, parseStatus(body));
     },
     async sendForJson(request, signal) {
       const body = await transport.send(request, signal);
       try {
         return JSON.parse(body) as unknown;
       } catch {
-        throw faultOfSilence(await askedOf(request), 'the response is not JSON; a proxy may have answered');
+        throw unreachableFault(await contextOf(request), 'the response is not JSON; a proxy may have answered');
       }
     },
     async close() {
@@ -156,7 +160,7 @@ function parseStatus(body: string): unknown {
 }
 
 /** Returns the message of the innermost cause, such as `connect ECONNREFUSED 10.0.0.5:6443`. */
-function sentenceOf(thrown: unknown): string {
+function rootCauseMessage(thrown: unknown): string {
   let at = thrown;
   while (at instanceof Error && at.cause instanceof Error) at = at.cause;
   if (!(at instanceof Error)) return String(at);

@@ -2,7 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { dig, digList, type KubeObject } from '../../kube/kube-object.ts';
-import { answerOfProgram, type ServicePath } from '../../kube/service-proxy.ts';
+import { parseServiceResponse, type ServicePath } from '../../kube/service-proxy.ts';
 import { isSuccess } from '../../kube/wire/kube-transport.ts';
 
 const securePort = 3371;
@@ -13,7 +13,7 @@ const keys = Object.entries({ cacert: 'ca.crt', cert: 'tls.crt', key: 'tls.key' 
   `/etc/linstor/client/${file}`,
 ]);
 
-const silent = defineFault<{ why: string }>('kube/linstor-silent', {
+const controllerUnreachable = defineFault<{ why: string }>('kube/linstor-silent', {
   kind: 'environment',
   title: ({ why }) => `Cannot query the LINSTOR controller: ${why}`,
   state: () => 'The state of the volumes is unknown.',
@@ -21,7 +21,7 @@ const silent = defineFault<{ why: string }>('kube/linstor-silent', {
 });
 
 /** Whether the API requires TLS. The Service has this port only with `apiTLS` in the LinstorCluster. */
-export const wantsCertificates = (service: KubeObject): boolean =>
+export const requiresTls = (service: KubeObject): boolean =>
   digList(service, 'spec', 'ports').some((one) => dig(one, 'port') === securePort);
 
 /** Queries LINSTOR from inside the controller pod, which has a client certificate. Fault `kube/linstor-silent`. */
@@ -36,21 +36,21 @@ export function throughController(kube: KubeClient): Pick<KubeClient, 'askServic
     signal?: AbortSignal,
   ) => {
     const pod = (await kube.list('v1', 'Pod', namespace, signal)).find((one) => serves(one, name))?.metadata.name;
-    if (pod === undefined) throw silent({ why: 'none of its pods is ready' });
+    if (pod === undefined) throw controllerUnreachable({ why: 'none of its pods is ready' });
     const words = [
       ...['curl', '--silent', '--show-error', '--noproxy', '*', '--max-time', String(deadline / 1000), ...keys],
       ...(body === undefined ? [] : ['--header', 'Content-Type: application/json', '--data-raw', JSON.stringify(body)]),
       ...['--write-out', '%{http_code}', '--request', method, `https://${name}:${securePort}${path}`],
     ];
-    const said = await kube.exec({ namespace, pod, container: name, words, deadline }, signal);
-    const reply = { code: Number(said.slice(-3)), body: said.slice(0, -3) };
-    return { isAccepted: isSuccess(reply.code), answer: answerOfProgram(reply, `query LINSTOR at ${path}`) };
+    const output = await kube.exec({ namespace, pod, container: name, words, deadline }, signal);
+    const reply = { code: Number(output.slice(-3)), body: output.slice(0, -3) };
+    return { isAccepted: isSuccess(reply.code), answer: parseServiceResponse(reply, `query LINSTOR at ${path}`) };
   };
   return {
     sendToService: request,
     async askService(service, signal) {
       const { isAccepted, answer } = await request(service, { method: 'GET', deadline: seconds(30) }, signal);
-      if (!isAccepted) throw silent({ why: `it refused ${service.path}` });
+      if (!isAccepted) throw controllerUnreachable({ why: `it refused ${service.path}` });
       return answer;
     },
   };

@@ -4,11 +4,11 @@ import { withPinnedImages } from '../../charts/pins.ts';
 import { type TreeFile, treeFile } from '../../delivery/tree-file.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { ServiceChart } from '../service-kind.ts';
-import { standardValues, valuesSchema } from '../values/values-schema.ts';
+import { defaultValues, valuesSchema } from '../values/values-schema.ts';
 import { templateText } from './template-text.ts';
 
 /** A Helm chart generated for one rack. */
-export interface OwnChart {
+export interface GeneratedChart {
   readonly name: string;
   /** Derived from the files, so that Flux fetches the chart again exactly when it changes. */
   readonly version: string;
@@ -16,7 +16,7 @@ export interface OwnChart {
   readonly files: readonly TreeFile[];
 }
 
-export function ownChart(chart: ServiceChart, facts: PlatformFacts): OwnChart {
+export function generateChart(chart: ServiceChart, facts: PlatformFacts): GeneratedChart {
   const { id: name, purpose: description } = chart;
   const values = Object.fromEntries(Object.keys(chart.values).map((key) => [key, `{{ .Values.${key} }}`]));
   const objects = chart.objects({
@@ -26,9 +26,12 @@ export function ownChart(chart: ServiceChart, facts: PlatformFacts): OwnChart {
     facts,
   });
   const files = [
-    treeFile(`${name}/values.yaml`, [], [standardValues(chart.values, facts)]),
+    treeFile(`${name}/values.yaml`, [], [defaultValues(chart.values, facts)]),
     { path: `${name}/values.schema.json`, text: `${JSON.stringify(valuesSchema(chart.values, facts), null, 2)}\n` },
-    { path: `${name}/templates/objects.yaml`, text: templateText(withPinnedImages(objects, facts.pins).map(kept)) },
+    {
+      path: `${name}/templates/objects.yaml`,
+      text: templateText(withPinnedImages(objects, facts.pins).map(withKeepPolicy)),
+    },
   ];
   const hash = createHash('sha256')
     .update(JSON.stringify([description, files]))
@@ -39,7 +42,7 @@ export function ownChart(chart: ServiceChart, facts: PlatformFacts): OwnChart {
 }
 
 /** Keeps the object on uninstall. Renaming or deleting a release would otherwise delete its database. */
-const kept = (object: KubeObject): KubeObject => ({
+const withKeepPolicy = (object: KubeObject): KubeObject => ({
   ...object,
   metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, 'helm.sh/resource-policy': 'keep' } },
 });

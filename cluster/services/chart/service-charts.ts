@@ -1,20 +1,20 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { platformFacts } from '../../catalog/platform-facts.ts';
 import { selectComponents } from '../../catalog/select-components.ts';
-import { inSource } from '../../delivery/tree-file.ts';
+import { fluxSourcePaths } from '../../delivery/tree-file.ts';
 import { fluxNamespace, fluxObjects } from '../../flux/flux-objects.ts';
 import { servedAt } from '../../flux/served-at.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { offeredCharts } from '../service-kinds.ts';
-import { type OwnChart, ownChart } from './own-chart.ts';
+import { type GeneratedChart, generateChart } from './own-chart.ts';
 
 export const chartsFolder = 'platform/charts';
 
 /** Generates the charts of all available services. Empty if Flux has no repository to hold the services. */
-export function serviceCharts(spec: RackSpec): readonly OwnChart[] {
+export function serviceCharts(spec: RackSpec): readonly GeneratedChart[] {
   if (spec.flux.source === undefined || servedAt(spec.flux.source) !== undefined) return [];
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
-  return offeredCharts(facts).map((chart) => ownChart(chart, facts));
+  return offeredCharts(facts).map((chart) => generateChart(chart, facts));
 }
 
 /** The `chartRef` of a service chart. */
@@ -28,7 +28,7 @@ export const serviceChartRef = (name: string, { flux }: RackSpec) => ({
  * The Flux source of a service chart. Flux can read a chart from a git folder but not from a folder of an OCI artifact,
  * so in a registry each chart has its own tag.
  */
-export function serviceChartSource({ name, version }: OwnChart, spec: RackSpec): KubeObject {
+export function serviceChartSource({ name, version }: GeneratedChart, spec: RackSpec): KubeObject {
   const { kind, ...named } = serviceChartRef(name, spec);
   const { source } = spec.flux;
   const from =
@@ -39,7 +39,7 @@ export function serviceChartSource({ name, version }: OwnChart, spec: RackSpec):
           layerSelector: { operation: 'copy' },
         }
       : {
-          chart: inSource(spec).pathOf(`${chartsFolder}/${name}`),
+          chart: fluxSourcePaths(spec).pathOf(`${chartsFolder}/${name}`),
           sourceRef: { kind: 'GitRepository', name: fluxNamespace },
         };
   return {

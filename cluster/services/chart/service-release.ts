@@ -1,7 +1,7 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { referenceTo } from '../../delivery/read-objects.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
-import type { ServiceChart, ServiceOrder } from '../service-kind.ts';
+import type { ServiceChart, ServiceInstance } from '../service-kind.ts';
 import { typedValue } from '../values/value-schema.ts';
 import { serviceChartRef } from './service-charts.ts';
 
@@ -12,7 +12,7 @@ const action = { disableWait: true, strategy: { name: 'RetryOnFailure', retryInt
  * The HelmRelease of a service and its readiness checks. Every value is written out, so a later change of defaults does
  * not affect it.
  */
-export function serviceRelease(chart: ServiceChart, order: ServiceOrder, spec: RackSpec) {
+export function serviceRelease(chart: ServiceChart, order: ServiceInstance, spec: RackSpec) {
   const { name, namespace, facts } = order;
   const values = Object.entries(chart.values).map(
     ([key, { schema }]) => [key, typedValue(order.values[key] ?? '', schema(facts))] as const,

@@ -1,5 +1,5 @@
 import type { PlatformFacts } from '../../catalog/platform-facts.ts';
-import type { OrderProblem } from '../../delivery/order-unfit.ts';
+import type { InstanceProblem } from '../../delivery/order-unfit.ts';
 import type { ValueRule } from './value-rule.ts';
 import { fitsSchema } from './value-schema.ts';
 
@@ -9,7 +9,7 @@ export function readValues(
   typed: ReadonlyMap<string, string>,
   facts: PlatformFacts,
 ) {
-  const problems: OrderProblem[] = [];
+  const problems: InstanceProblem[] = [];
   const values: Record<string, string> = {};
   for (const [key, { standard, allowed, schema, withSingle }] of Object.entries(rules)) {
     const only = withSingle !== undefined && values[withSingle.of] === '1' ? withSingle.is : undefined;

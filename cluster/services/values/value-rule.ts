@@ -13,7 +13,7 @@ export interface ValueRule {
 }
 
 /** A CPU quantity in cores or millicores. */
-export const processors = (standard: string): ValueRule => ({
+export const cpuRule = (standard: string): ValueRule => ({
   standard: () => standard,
   allowed: () => 'a number of processors such as 2, or thousandths of one such as 500m',
   schema: () => ({
@@ -25,14 +25,14 @@ export const processors = (standard: string): ValueRule => ({
 });
 
 /** A replica count. Each replica needs its own node, or it would stay Pending. */
-export const copies = (wished: number): ValueRule =>
+export const replicaCountRule = (desired: number): ValueRule =>
   oneOf(
-    ({ replicas }) => String(replicas(wished)),
+    ({ replicas }) => String(replicas(desired)),
     ({ nodes }) => Array.from({ length: Math.max(1, Math.min(nodes, 9)) }, (_, index) => index + 1),
   );
 
 /** A replica count for workloads that need a quorum. */
-export const votingCopies: ValueRule = oneOf(
+export const quorumReplicaCountRule: ValueRule = oneOf(
   ({ voters }) => String(voters),
   ({ nodes }) => [1, 3, 5].filter((count) => count === 1 || count <= nodes),
 );
@@ -41,7 +41,7 @@ export const votingCopies: ValueRule = oneOf(
  * The StorageClass for a workload that replicates its own data. With a single replica the volume must be replicated
  * instead.
  */
-export const volumesFor = (count: string): ValueRule => ({
+export const storageClassRule = (count: string): ValueRule => ({
   standard: () => 'local',
   allowed: () => `replicated, or local where ${count} is more than 1`,
   schema: () => ({ type: 'string', enum: ['local', 'replicated'] }),

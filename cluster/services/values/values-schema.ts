@@ -30,7 +30,7 @@ export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
 }
 
 /** Builds a chart's `values.yaml`. */
-export const standardValues = (rules: Rules, facts: PlatformFacts): object =>
+export const defaultValues = (rules: Rules, facts: PlatformFacts): object =>
   Object.fromEntries(
     Object.entries(readValues(rules, new Map(), facts).values).flatMap(([key, text]) =>
       rules[key] === undefined ? [] : [[key, typedValue(text, rules[key].schema(facts))] as const],

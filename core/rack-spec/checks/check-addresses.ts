@@ -3,12 +3,12 @@ import { plural } from '../../values/plural.ts';
 import { canonicalUuid } from '../../values/smbios-uuid.ts';
 import { parseAddressRange } from '../keys/text-forms.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
-import { type Refuse, renderPath } from './refuse.ts';
+import { type ReportIssue, renderPath } from './refuse.ts';
 
 type Path = readonly (string | number)[];
 
 /** Checks that every address is a host address in `network.subnet`. */
-export function checkSubnet(spec: RackFileSpec, refuse: Refuse): void {
+export function checkSubnet(spec: RackFileSpec, refuse: ReportIssue): void {
   const { network, machines } = spec;
   const subnet = parseIpv4Subnet(network.subnet);
   const check = (path: Path, text: string | undefined, value = text === undefined ? undefined : parseIpv4(text)) => {
@@ -41,7 +41,7 @@ const rangesOf = ({ classes = {}, platform }: RackFileSpec) => [
 ];
 
 /** Checks that the node, pod and service subnets do not overlap. */
-export function checkOverlaps({ network, cluster }: RackFileSpec, refuse: Refuse): void {
+export function checkOverlaps({ network, cluster }: RackFileSpec, refuse: ReportIssue): void {
   const named = [
     { path: ['network', 'subnet'], text: network.subnet },
     { path: ['cluster', 'podSubnet'], text: cluster.podSubnet },
@@ -59,7 +59,7 @@ export function checkOverlaps({ network, cluster }: RackFileSpec, refuse: Refuse
   }
 }
 
-export function checkPorts({ boot: { ports } }: RackFileSpec, refuse: Refuse): void {
+export function checkPorts({ boot: { ports } }: RackFileSpec, refuse: ReportIssue): void {
   const udp = [
     ['dhcp', ports.dhcp],
     ['proxyDhcp', ports.proxyDhcp],
@@ -76,7 +76,7 @@ export function checkPorts({ boot: { ports } }: RackFileSpec, refuse: Refuse): v
  * Checks that names, identities, addresses and disks are unique, and that class and Service ranges overlap nothing
  * else.
  */
-export function checkUniqueness(spec: RackFileSpec, refuse: Refuse): void {
+export function checkUniqueness(spec: RackFileSpec, refuse: ReportIssue): void {
   const { network, machines } = spec;
   const first = new Map<string, string>();
   const claim = (what: string, value: string | undefined, path: Path) => {

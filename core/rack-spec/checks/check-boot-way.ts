@@ -1,10 +1,10 @@
 import type { RackFileSpec } from '../rack-spec.ts';
-import type { Refuse } from './refuse.ts';
+import type { ReportIssue } from './refuse.ts';
 
 /**
  * Rejects boot methods that cannot work with the DHCP mode, so that they fail validation instead of failing at boot.
  */
-export function checkBootWay({ boot, classes = {}, machines }: RackFileSpec, refuse: Refuse): void {
+export function checkBootMethod({ boot, classes = {}, machines }: RackFileSpec, refuse: ReportIssue): void {
   const { dhcp } = boot;
   const own = [
     ...Object.entries(classes).map(([name, one]) => ({ path: ['classes', name, 'boot'], way: one.boot })),

@@ -1,23 +1,23 @@
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../values/ipv4.ts';
 import { parseAddressRange } from '../keys/text-forms.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
-import type { Refuse } from './refuse.ts';
+import type { ReportIssue } from './refuse.ts';
 
 /** Checks that there is exactly one boot image source, and that the address pools match the DHCP mode. */
-export function checkBoot({ boot, network }: RackFileSpec, refuse: Refuse): void {
+export function checkBoot({ boot, network }: RackFileSpec, refuse: ReportIssue): void {
   const { uki, assets, dhcp, pool, relayedPools } = boot;
   const hasUki = uki.amd64 !== undefined || uki.arm64 !== undefined;
   if (!hasUki && assets === undefined)
     refuse(['boot', 'uki'], 'names no file; allowed: amd64, arm64 or both, or boot.assets instead');
   if (hasUki && assets !== undefined)
     refuse(['boot', 'assets'], 'cannot be combined with boot.uki; allowed: one of the two');
-  const gives = dhcp === 'full' || dhcp === 'firmware';
-  if (gives && pool === undefined)
+  const assignsAddresses = dhcp === 'full' || dhcp === 'firmware';
+  if (assignsAddresses && pool === undefined)
     refuse(
       ['boot', 'dhcp'],
       `${dhcp} assigns addresses, but boot.pool is not set; allowed: a pool such as 10.0.0.100-10.0.0.199`,
     );
-  if (!gives && pool !== undefined)
+  if (!assignsAddresses && pool !== undefined)
     refuse(
       ['boot', 'pool'],
       `requires boot.dhcp full or firmware, but boot.dhcp is ${dhcp}; allowed: remove the pool or change boot.dhcp`,
@@ -37,7 +37,7 @@ export function checkBoot({ boot, network }: RackFileSpec, refuse: Refuse): void
   }
 }
 
-function checkRange(path: readonly (string | number)[], addresses: string, within: string, refuse: Refuse): void {
+function checkRange(path: readonly (string | number)[], addresses: string, within: string, refuse: ReportIssue): void {
   const range = parseAddressRange(addresses);
   const subnet = parseIpv4Subnet(within);
   if (range === undefined || subnet === undefined) return;

@@ -2,13 +2,13 @@ import { isInSubnet, parseIpv4, parseIpv4Subnet, subnetContains } from '../../va
 import type { MachineNetwork } from '../keys/machine-network.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
-import type { Refuse } from './refuse.ts';
+import type { ReportIssue } from './refuse.ts';
 
 /**
  * Checks that each machine's class exists, and that each machine and each class with a selector has a role and an
  * install disk.
  */
-export function checkClasses(spec: RackFileSpec, refuse: Refuse): void {
+export function checkClasses(spec: RackFileSpec, refuse: ReportIssue): void {
   const { machines, classes = {} } = spec;
   const names = Object.keys(classes);
   for (const [index, entry] of machines.entries()) {
@@ -45,7 +45,7 @@ export function checkClasses(spec: RackFileSpec, refuse: Refuse): void {
   }
 }
 
-export function checkControlPlane(spec: RackFileSpec, refuse: Refuse): void {
+export function checkControlPlane(spec: RackFileSpec, refuse: ReportIssue): void {
   const named = spec.machines.filter((entry) => (entry.role ?? classOf(spec, entry)?.role) === 'controlplane').length;
   const chosen = Object.values(spec.classes ?? {}).reduce(
     (sum, { role, count = 0 }) => sum + (role === 'controlplane' ? count : 0),
@@ -58,7 +58,7 @@ export function checkControlPlane(spec: RackFileSpec, refuse: Refuse): void {
 }
 
 /** Checks the network settings of each machine and class for consistency, where they are declared. */
-export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: Refuse): void {
+export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: ReportIssue): void {
   for (const [index, { network }] of machines.entries())
     if (network !== undefined) checkNetwork(network, ['machines', index, 'network'], refuse);
   for (const [name, { network, selector }] of Object.entries(classes)) {
@@ -85,7 +85,7 @@ export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: 
   }
 }
 
-function checkNetwork(network: MachineNetwork, path: readonly (string | number)[], refuse: Refuse): void {
+function checkNetwork(network: MachineNetwork, path: readonly (string | number)[], refuse: ReportIssue): void {
   const { bond, vlan, vlans = [], links = [], mtu } = network;
   if (bond !== undefined && bond.mode !== '802.3ad' && bond.lacpRate !== undefined)
     refuse([...path, 'bond', 'lacpRate'], `has no effect with ${bond.mode}; allowed: only with 802.3ad`);
@@ -118,7 +118,7 @@ function checkNetwork(network: MachineNetwork, path: readonly (string | number)[
 /**
  * Checks that each machine has an address in the kubelet and etcd subnets. Otherwise it would never get a node address.
  */
-export function checkNodeSubnets(spec: RackFileSpec, refuse: Refuse): void {
+export function checkNodeSubnets(spec: RackFileSpec, refuse: ReportIssue): void {
   for (const key of ['kubeletSubnets', 'etcdSubnets'] as const) {
     const subnets = spec.cluster[key] ?? [];
     if (subnets.length === 0) continue;

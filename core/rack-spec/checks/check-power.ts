@@ -1,8 +1,8 @@
 import type { RackFileSpec } from '../rack-spec.ts';
-import type { Refuse } from './refuse.ts';
+import type { ReportIssue } from './refuse.ts';
 
 /** Checks that Wake-on-LAN and shared BMCs can identify their machines. */
-export function checkPower({ machines }: RackFileSpec, refuse: Refuse): void {
+export function checkPower({ machines }: RackFileSpec, refuse: ReportIssue): void {
   for (const [index, { power, mac, bmc, uuid }] of machines.entries()) {
     const path = ['machines', index];
     if (power?.wakeOnLan === true && mac === undefined)

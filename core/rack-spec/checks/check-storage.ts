@@ -3,10 +3,10 @@ import type { PoolKind } from '../keys/storage.ts';
 import { barePool, poolsOf } from '../pools-of.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
-import type { Refuse } from './refuse.ts';
+import type { ReportIssue } from './refuse.ts';
 
 /** Checks that each pool can be created and has the same kind on every machine. */
-export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, refuse: Refuse): void {
+export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, refuse: ReportIssue): void {
   const owners = [
     ...Object.entries(classes).map(([name, { storage }]) => ({ storage, path: ['classes', name] })),
     ...machines.map(({ storage }, at) => ({ storage, path: ['machines', at] })),
@@ -33,7 +33,7 @@ export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, 
 const needsAgent = 'requires the node agent; allowed: with its image set in nodeAgent';
 
 /** Checks that the top-level `storage` settings are consistent with the machines. */
-export function checkStorageSettings(file: RackFileSpec, refuse: Refuse): void {
+export function checkStorageSettings(file: RackFileSpec, refuse: ReportIssue): void {
   const { storage, nodeAgent } = file;
   if (storage?.driver === 'local') {
     if (nodeAgent === undefined) refuse(['storage', 'driver'], `local ${needsAgent}`);
@@ -43,7 +43,7 @@ export function checkStorageSettings(file: RackFileSpec, refuse: Refuse): void {
   } else if (storage?.network !== undefined) checkReplication(file, storage.network, refuse);
 }
 
-function checkReplication(file: RackFileSpec, subnet: string, refuse: Refuse): void {
+function checkReplication(file: RackFileSpec, subnet: string, refuse: ReportIssue): void {
   for (const [at, entry] of file.machines.entries()) {
     const of = classOf(file, entry);
     if ((entry.storage ?? of?.storage ?? []).length === 0) continue;

@@ -1,13 +1,13 @@
 import { isPlainInstallerPublished, plainInstaller } from '../keys/installer-source.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { minorOf, supportedKubernetesMinors, supportedTalosMinors } from '../supported-versions.ts';
-import type { Refuse } from './refuse.ts';
+import type { ReportIssue } from './refuse.ts';
 
 /**
  * Rejects an unsupported Talos version, an installer image that it does not have, and an incompatible Kubernetes
  * version.
  */
-export function checkVersions({ talos, kubernetes }: RackFileSpec, refuse: Refuse): void {
+export function checkVersions({ talos, kubernetes }: RackFileSpec, refuse: ReportIssue): void {
   const talosMinor = supportedTalosMinors.find((minor) => minor === minorOf(talos.version));
   if (talosMinor === undefined) {
     const allowed = supportedTalosMinors.map((minor) => `${minor}.x`).join(', ');

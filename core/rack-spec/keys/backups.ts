@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /** Backup retention. A backup is retained if either rule applies. With no rule, all are retained. */
-export interface KeepRule {
+export interface RetentionPolicy {
   /** Number of most recent backups to retain. */
   readonly count?: number | undefined;
   /** Maximum age in days. */

@@ -20,24 +20,24 @@ const assets = z.strictObject({
  * The boot method to use if the firmware supports several. Requests for other methods get no reply, so the firmware
  * falls through to its next boot option.
  */
-const bootThrough = z.enum(['auto', 'uefi-http', 'uefi-tftp', 'ipxe']);
+const bootMethod = z.enum(['auto', 'uefi-http', 'uefi-tftp', 'ipxe']);
 
 /**
  * How an installed machine that tries to network-boot is sent to its disk. `exit` and `sanboot` are iPXE commands;
  * `not-found` offers a boot file that does not exist.
  */
-const diskThrough = z.enum(['silence', 'not-found', 'exit', 'sanboot']);
+const localDiskMethod = z.enum(['silence', 'not-found', 'exit', 'sanboot']);
 
-const describeThrough =
+const bootMethodDescription =
   'Boot method. auto: the first that the firmware requests. uefi-http, uefi-tftp or ipxe: only that method; other requests get no reply.';
-const describeDisk =
+const localDiskDescription =
   'How an installed machine that tries to network-boot is sent to its disk. silence: no reply. not-found: a boot file that does not exist. exit or sanboot: that iPXE command.';
 
 /** Boot settings of a machine or class. */
 export const machineBoot = z
   .strictObject({
-    through: bootThrough.optional().describe(describeThrough),
-    localDisk: diskThrough.optional().describe(describeDisk),
+    through: bootMethod.optional().describe(bootMethodDescription),
+    localDisk: localDiskMethod.optional().describe(localDiskDescription),
   })
   .refine((one) => one.through !== undefined || one.localDisk !== undefined, {
     error: 'must have through, localDisk or both',
@@ -60,8 +60,8 @@ export const bootSettings = z.strictObject({
     .min(1)
     .optional()
     .describe('Directory with iPXE binaries for BIOS machines. Those installed on this host are found automatically.'),
-  through: bootThrough.default('auto').describe(describeThrough),
-  localDisk: diskThrough.default('silence').describe(describeDisk),
+  through: bootMethod.default('auto').describe(bootMethodDescription),
+  localDisk: localDiskMethod.default('silence').describe(localDiskDescription),
   maintenanceConfig: configPatches
     .default([])
     .describe('Talos config documents, without secrets, for machines in this file that boot through iPXE.'),

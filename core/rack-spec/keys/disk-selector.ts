@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-const wishes = z.strictObject({
+const diskMatchKeys = z.strictObject({
   serial: z
     .string()
     .min(1)
@@ -35,8 +35,8 @@ const wishes = z.strictObject({
 });
 
 /** Selects disks. All keys must match. */
-export const diskSelector = wishes
-  .refine((selector) => Object.values(selector).some((wish) => wish !== undefined), {
+export const diskSelector = diskMatchKeys
+  .refine((selector) => Object.values(selector).some((value) => value !== undefined), {
     error: 'must name at least one of serial, wwid, model, transport, minSizeGB, maxSizeGB, slot',
     // Otherwise an invalid pool would be reported as a selector with unknown keys.
     abort: true,
@@ -45,7 +45,7 @@ export const diskSelector = wishes
     error: 'has minSizeGB above maxSizeGB; allowed: minSizeGB at most maxSizeGB',
   });
 
-export type DiskWish = z.output<typeof diskSelector>;
+export type DiskMatch = z.output<typeof diskSelector>;
 
 /** Selects the install disk. Disks that match `except`, the machine's storage disks, are excluded. */
-export type DiskSelector = DiskWish & { readonly except?: readonly DiskWish[] };
+export type DiskSelector = DiskMatch & { readonly except?: readonly DiskMatch[] };

@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { dnsLabel } from './text-forms.ts';
 
-const webAddress = z
-  .string()
-  .regex(/^https?:\/\/[^\s@]+$/, { error: 'must be a URL such as https://ops.example/may-i' });
+const httpUrl = z.string().regex(/^https?:\/\/[^\s@]+$/, { error: 'must be a URL such as https://ops.example/may-i' });
 
 /** An external program or URL that is called before or after machines are changed; see docs/hooks.md. */
 export const hook = z
@@ -17,7 +15,7 @@ export const hook = z
       .min(1)
       .optional()
       .describe('Program and arguments, run in the directory of the rack file.'),
-    url: webAddress.optional().describe('URL to POST to, instead of running a program.'),
+    url: httpUrl.optional().describe('URL to POST to, instead of running a program.'),
     minutes: z.number().positive().default(10).describe('How many minutes the hook may report that it is not ready.'),
   })
   .refine(({ program, url }) => (program === undefined) !== (url === undefined), {
@@ -28,12 +26,12 @@ export type Hook = z.output<typeof hook>;
 
 /** Settings of `rackwright agent`; see docs/agent.md. */
 export const agentSettings = z.strictObject({
-  webhook: webAddress.describe('URL that receives a POST when a problem starts and when it is resolved.'),
+  webhook: httpUrl.describe('URL that receives a POST when a problem starts and when it is resolved.'),
 });
 
 /** Alertmanager silences for the disruption that a run causes on purpose. */
 export const alertSettings = z.strictObject({
-  alertmanager: webAddress.describe('URL of Alertmanager or a service compatible with its API v2.'),
+  alertmanager: httpUrl.describe('URL of Alertmanager or a service compatible with its API v2.'),
   matchers: z
     .record(z.string().min(1), z.string())
     .refine((labels) => Object.keys(labels).length > 0, {

@@ -3,7 +3,7 @@ import { machineBoot } from './boot.ts';
 import { configPatches } from './config-patch.ts';
 import { diskSelector } from './disk-selector.ts';
 import { machineNetwork } from './machine-network.ts';
-import { managementController, powerSwitch } from './power.ts';
+import { bmcSettings, powerSwitch } from './power.ts';
 import { machineStorage } from './storage.ts';
 import { addressRange, dnsLabel, fingerprint, ipv4, mac, uuid } from './text-forms.ts';
 
@@ -83,7 +83,7 @@ export const machineEntry = z
         'Fingerprint of its maintenance-mode certificate, from its console. The config is not sent to any other certificate.',
       ),
     address: ipv4.describe('Address of the machine after the install.'),
-    bmc: managementController.optional().describe('BMC used for power control.'),
+    bmc: bmcSettings.optional().describe('BMC used for power control.'),
     unit: z
       .int()
       .min(1)

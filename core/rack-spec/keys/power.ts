@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { ipv4, port } from './text-forms.ts';
 
 /** The BMC of a machine. Its credentials are never in the rack file; see rack/power. */
-export const managementController = z.strictObject({
+export const bmcSettings = z.strictObject({
   address: ipv4.describe('IP address of the BMC.'),
   through: z.enum(['redfish', 'ipmi']).default('redfish').describe('Protocol of the BMC.'),
   port: port.optional().describe('Defaults to 443 for Redfish and 623 for IPMI.'),
@@ -36,4 +36,4 @@ export const powerSwitch = z
     error: 'must have either program or wakeOnLan',
   });
 
-export type ManagementController = z.output<typeof managementController>;
+export type BmcSettings = z.output<typeof bmcSettings>;

@@ -3,11 +3,9 @@ import { z } from 'zod';
 const mirror = z.strictObject({
   endpoints: z
     .array(
-      z
-        .string()
-        .regex(/^https?:\/\/[^/@\s]+(\/\S*)?$/, {
-          error: 'must start with https:// or http:// and contain no password',
-        }),
+      z.string().regex(/^https?:\/\/[^/@\s]+(\/\S*)?$/, {
+        error: 'must start with https:// or http:// and contain no password',
+      }),
     )
     .min(1)
     .describe('Mirror endpoints, tried in this order.'),

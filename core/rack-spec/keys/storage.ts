@@ -3,7 +3,7 @@ import { diskSelector } from './disk-selector.ts';
 import { subnet } from './text-forms.ts';
 
 /** The default pool: the platform keeps its volumes there, and bare selectors belong to it. */
-export const usualPool = 'data';
+export const defaultPool = 'data';
 
 export const poolKind = z.enum(['lvm-thin', 'lvm', 'zfs']);
 export type PoolKind = z.output<typeof poolKind>;
@@ -14,7 +14,7 @@ const pool = z.strictObject({
     .regex(/^[a-z][a-z0-9-]{1,22}[a-z0-9]$/, {
       error: 'must be 3 to 24 lower-case letters, digits and dashes, starting with a letter',
     })
-    .default(usualPool)
+    .default(defaultPool)
     .describe('Pool name. Pools with the same name on several machines share their StorageClasses.'),
   kind: poolKind.default('lvm-thin').describe('Pool type. lvm is thick-provisioned and has no snapshots.'),
   disks: z

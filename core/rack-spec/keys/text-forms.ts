@@ -59,7 +59,7 @@ export function parseAddressRange(text: string): { readonly first: number; reado
   const [from = '', to = '', ...rest] = text.split('-').map((part) => part.trim());
   const [first, last] = [parseIpv4(from), parseIpv4(to)];
   if (first === undefined || last === undefined || rest.length > 0) return undefined;
-  return last < first || last - first >= mostAddresses ? undefined : { first, last };
+  return last < first || last - first >= maxRangeSize ? undefined : { first, last };
 }
 
-const mostAddresses = 65_536;
+const maxRangeSize = 65_536;

@@ -1,7 +1,7 @@
 import type { Clock, Endpoint, Network } from '../../../core/ports.ts';
 import { seconds } from '../../../core/values/millis.ts';
 
-export interface UdpQuestion<Answer> {
+export interface UdpQuery<Answer> {
   readonly to: Endpoint;
   /** Builds the request. Called again for each attempt. */
   readonly encode: () => Uint8Array;
@@ -12,12 +12,12 @@ export interface UdpQuestion<Answer> {
   readonly decode: (bytes: Uint8Array) => Answer | undefined;
 }
 
-const patience = seconds(2);
+const responseTimeout = seconds(2);
 const attempts = 2;
 
 /** Sends a UDP request and retries once after 2 s. Returns `undefined` if there is no response. Never rejects. */
-export async function askUdp<Answer>(
-  { to, encode, decode }: UdpQuestion<Answer>,
+export async function queryUdp<Answer>(
+  { to, encode, decode }: UdpQuery<Answer>,
   { network, clock }: { readonly network: Pick<Network, 'openUdp'>; readonly clock: Pick<Clock, 'sleep'> },
   signal: AbortSignal,
 ): Promise<Answer | undefined> {
@@ -38,7 +38,7 @@ export async function askUdp<Answer>(
   try {
     for (let attempt = 0; attempt < attempts && !signal.aborted; attempt += 1) {
       socket.send(encode(), to);
-      const answer = await Promise.race([answered.promise, clock.sleep(patience, either).then(() => undefined)]);
+      const answer = await Promise.race([answered.promise, clock.sleep(responseTimeout, either).then(() => undefined)]);
       if (answer !== undefined) return answer;
     }
     return undefined;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KnockUdp, Network } from '../../../core/ports.ts';
+import type { Network, ProbeUdp } from '../../../core/ports.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
@@ -19,7 +19,7 @@ async function find(remembered: number, knock: 'refused' | 'silent' = 'silent', 
   const files = {
     readText: async () => `${head}10.99.0.10       0x1         ${flags()}         ${mac}     *        br0\n`,
   };
-  const knockUdp: KnockUdp = async () => knock;
+  const knockUdp: ProbeUdp = async () => knock;
   const ports = { clock, network, files, knockUdp, interfaceName: 'br0', expected };
   const answer = await findAddressHolder('10.99.0.10', ports, new AbortController().signal);
   return { answer, after: clock.monotonic() };

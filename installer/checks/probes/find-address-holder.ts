@@ -1,4 +1,4 @@
-import type { Clock, Files, KnockUdp, Network } from '../../../core/ports.ts';
+import type { Clock, Files, Network, ProbeUdp } from '../../../core/ports.ts';
 import { parseIpv4, parseIpv4Subnet, subnetContains } from '../../../core/values/ipv4.ts';
 import { type MacAddress, parseMac } from '../../../core/values/mac-address.ts';
 import { type Millis, millis, seconds } from '../../../core/values/millis.ts';
@@ -8,12 +8,12 @@ export interface HolderProbe {
   readonly network: Pick<Network, 'interfaces' | 'openUdp'>;
   readonly files: Pick<Files, 'readText'>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
-  readonly knockUdp: KnockUdp;
+  readonly knockUdp: ProbeUdp;
   /** The local interface on the address's network. */
   readonly interfaceName: string;
   /** The MAC addresses that are expected to have the address. Their ARP entries are trusted at once, even if stale. */
   readonly expected: readonly MacAddress[];
-  /** How long any other ARP entry may be stale. Default: `longestMemory`. */
+  /** How long any other ARP entry may be stale. Default: `maxStaleArpTime`. */
   readonly memory?: Millis;
 }
 
@@ -21,17 +21,17 @@ export interface HolderProbe {
 const arpTable = '/proc/net/arp';
 /** Nothing needs to listen on this port: the datagram only makes the kernel send an ARP request. */
 const discardPort = 9;
-const lookEvery: Millis = millis(250);
+const pollInterval: Millis = millis(250);
 /** The kernel sends three ARP requests, one second apart. */
-const silence: Millis = seconds(3.5);
+const arpTimeout: Millis = seconds(3.5);
 /**
  * How long a stale ARP entry can last. Linux trusts an entry for up to 45 s after the last confirmation
  * (net.ipv4.neigh.default: 1.5 times base_reachable_time), uses it for 5 s more, probes three times one second apart,
  * and then drops it.
  */
-const longestMemory: Millis = seconds(55);
+const maxStaleArpTime: Millis = seconds(55);
 /** The same limit for an entry whose last confirmation is long past. */
-export const shortMemory: Millis = seconds(9);
+export const shortStaleArpTime: Millis = seconds(9);
 
 /**
  * Finds the host that has an IPv4 address on the local network, even if it runs no service: triggers an ARP request and
@@ -42,7 +42,7 @@ export async function findAddressHolder(
   probe: HolderProbe,
   signal: AbortSignal,
 ): Promise<AddressAnswer> {
-  const { network, files, clock, interfaceName, expected, knockUdp, memory = longestMemory } = probe;
+  const { network, files, clock, interfaceName, expected, knockUdp, memory = maxStaleArpTime } = probe;
   const own = network.interfaces().find(({ name }) => name === interfaceName);
   const value = parseIpv4(address);
   const from = own?.ipv4.find(({ address: mine, prefixLength }) => {
@@ -53,7 +53,7 @@ export async function findAddressHolder(
   if (from === address) return { kind: 'ourselves' };
   if (address.startsWith('127.')) return { kind: 'unasked', why: 'the loopback interface has no ARP' };
 
-  const begun = clock.monotonic();
+  const startedAt = clock.monotonic();
   const socket = await network.openUdp({ address: from, port: 0, onMessage: () => undefined }).catch(() => undefined);
   if (socket === undefined) return { kind: 'unasked', why: `cannot send from ${from}` };
   // An ICMP port-unreachable reply proves that the host is there now.
@@ -65,15 +65,15 @@ export async function findAddressHolder(
   try {
     for (;;) {
       socket.send(new Uint8Array(), { address, port: discardPort });
-      await clock.sleep(lookEvery, signal);
+      await clock.sleep(pollInterval, signal);
       if (signal.aborted) return { kind: 'unasked', why: 'the probe was interrupted' };
       const table = await files.readText(arpTable).catch(() => undefined);
       if (table === undefined) return { kind: 'unasked', why: `${arpTable} cannot be read` };
       const mac = neighbourIn(table, address);
-      const span = clock.monotonic() - begun;
+      const span = clock.monotonic() - startedAt;
       if (mac !== undefined && (expected.includes(mac) || knock.answer === 'refused' || span >= memory))
         return { kind: 'somebody', mac };
-      if (mac === undefined && span >= silence) return { kind: 'nobody' };
+      if (mac === undefined && span >= arpTimeout) return { kind: 'nobody' };
     }
   } finally {
     ended.abort();

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { HttpAnswer } from '../../../core/ports.ts';
+import type { HttpResult } from '../../../core/ports.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { probeBmc } from './probe-bmc.ts';
 
 const { signal } = new AbortController();
 const address = '10.1.0.11';
-const root = (text: string, status = 200): HttpAnswer => ({ status, headers: {}, text });
+const root = (text: string, status = 200): HttpResult => ({ status, headers: {}, text });
 
 /** Probes a fake BMC with these responses over HTTPS and on the IPMI port. */
-const probe = async (https: HttpAnswer | 'silent', pong?: Uint8Array, from = address, port?: number) => {
+const probe = async (https: HttpResult | 'silent', pong?: Uint8Array, from = address, port?: number) => {
   const asked: unknown[] = [];
   const answer = await probeBmc(
     { address, through: 'redfish', port },

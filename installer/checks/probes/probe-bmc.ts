@@ -1,11 +1,11 @@
 import { faultFrom } from '../../../core/fault.ts';
-import type { AskHttp, Clock, Endpoint, Network } from '../../../core/ports.ts';
-import type { ManagementController } from '../../../core/rack-spec/keys/power.ts';
-import { askUdp } from './ask-udp.ts';
+import type { Clock, Endpoint, FetchHttp, Network } from '../../../core/ports.ts';
+import type { BmcSettings } from '../../../core/rack-spec/keys/power.ts';
+import { queryUdp } from './ask-udp.ts';
 import type { MachineProbes } from './probes.ts';
 
 export interface BmcProbe {
-  readonly askHttp: AskHttp;
+  readonly askHttp: FetchHttp;
   readonly network: Pick<Network, 'openUdp'>;
   readonly clock: Pick<Clock, 'sleep'>;
 }
@@ -19,12 +19,12 @@ const presencePong = 0x40;
  * ping. The certificate is not verified, because nothing secret is sent. Never rejects.
  */
 export async function probeBmc(
-  { address, through, port }: ManagementController,
+  { address, through, port }: BmcSettings,
   probe: BmcProbe,
   signal: AbortSignal,
 ): Promise<NonNullable<MachineProbes['bmc']>> {
   const [redfish, isPong] = await Promise.all([
-    askRedfish(port === undefined || through === 'ipmi' ? address : `${address}:${port}`, probe, signal),
+    queryRedfish(port === undefined || through === 'ipmi' ? address : `${address}:${port}`, probe, signal),
     pings({ address, port: (through === 'ipmi' ? port : undefined) ?? 623 }, probe, signal),
   ]);
   if (redfish.version !== undefined) return { kind: 'answers', address, why: `Redfish ${redfish.version}` };
@@ -32,7 +32,7 @@ export async function probeBmc(
   return { kind: 'silent', address, why: `no Redfish (${redfish.why}) and no IPMI` };
 }
 
-async function askRedfish(
+async function queryRedfish(
   host: string,
   { askHttp }: BmcProbe,
   signal: AbortSignal,
@@ -51,5 +51,5 @@ async function askRedfish(
 async function pings(to: Endpoint, ports: BmcProbe, signal: AbortSignal): Promise<boolean> {
   const isPong = (bytes: Uint8Array) => (bytes[0] === 0x06 && bytes[8] === presencePong) || undefined;
   const question = { to, encode: () => presencePing, decode: isPong };
-  return (await askUdp(question, ports, signal)) === true;
+  return (await queryUdp(question, ports, signal)) === true;
 }

@@ -26,7 +26,7 @@ export async function probeClock(
   try {
     const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });
     try {
-      const roundTrip = await quickestAnswer(client, ports, signal);
+      const roundTrip = await minRoundTrip(client, ports, signal);
       return { roundTrip, clock: await readClock(client, ports, signal) };
     } finally {
       client.close();
@@ -37,7 +37,7 @@ export async function probeClock(
 }
 
 /** Returns the lowest round-trip time in milliseconds. Slower samples include unrelated delays. */
-async function quickestAnswer(client: TalosClient, { clock }: ClockProbe, signal: AbortSignal): Promise<number> {
+async function minRoundTrip(client: TalosClient, { clock }: ClockProbe, signal: AbortSignal): Promise<number> {
   let quickest = Infinity;
   for (let count = 0; count < samples; count += 1) {
     const before = clock.now().getTime();
@@ -57,19 +57,19 @@ export async function readClock(
   signal: AbortSignal,
 ): Promise<ClockReading> {
   try {
-    const { server, ahead, ...reading } = await compare(client, undefined, ports, signal);
+    const { server, ahead, ...reading } = await measureOffset(client, undefined, ports, signal);
     return { ...reading, itsServer: { name: server, ahead } };
   } catch (thrown) {
     const { message: why } = faultFrom(thrown);
-    const ours = await openTimeServer(ports).catch(() => undefined);
-    if (ours === undefined) return { kind: 'untold', why };
+    const localServer = await openTimeServer(ports).catch(() => undefined);
+    if (localServer === undefined) return { kind: 'untold', why };
     try {
-      const { kind, aheadOfUs, roundTrip } = await compare(client, ours.name, ports, signal);
+      const { kind, aheadOfUs, roundTrip } = await measureOffset(client, localServer.name, ports, signal);
       return { kind, aheadOfUs, roundTrip, itsServer: { why } };
     } catch {
       return { kind: 'untold', why };
     } finally {
-      await ours.close();
+      await localServer.close();
     }
   }
 }
@@ -78,7 +78,7 @@ export async function readClock(
  * Takes one sample of the clock offset. The machine queries the NTP server before it responds, so the response may be
  * late; a single sample avoids loading that server.
  */
-async function compare(
+async function measureOffset(
   client: Pick<TalosClient, 'time'>,
   other: string | undefined,
   { clock }: ClockProbe,

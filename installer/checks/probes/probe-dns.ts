@@ -1,5 +1,5 @@
 import type { Clock, Network, Random } from '../../../core/ports.ts';
-import { askUdp } from './ask-udp.ts';
+import { queryUdp } from './ask-udp.ts';
 import { type DnsAnswer, decodeDnsAnswer, encodeDnsQuery } from './dns-message.ts';
 import type { NameServerAnswer } from './probes.ts';
 
@@ -21,15 +21,18 @@ export async function probeDns(
   probe: DnsProbe,
   signal: AbortSignal,
 ): Promise<NameServerAnswer> {
-  const nobody = `rackwright-${Buffer.from(probe.random.bytes(6)).toString('hex')}.invalid`;
-  const [wild, known] = await Promise.all([ask(server, nobody, probe, signal), ask(server, name, probe, signal)]);
+  const invalidName = `rackwright-${Buffer.from(probe.random.bytes(6)).toString('hex')}.invalid`;
+  const [wild, known] = await Promise.all([
+    query(server, invalidName, probe, signal),
+    query(server, name, probe, signal),
+  ]);
   const [address] = wild?.addresses ?? [];
   if (address !== undefined) return { kind: 'wildcard', address };
   if (known === undefined) return { kind: 'silent' };
   return known.addresses[0] === undefined ? { kind: 'knows-not' } : { kind: 'knows', address: known.addresses[0] };
 }
 
-async function ask(
+async function query(
   server: string,
   name: string,
   { random, port = 53, ...ports }: DnsProbe,
@@ -41,5 +44,5 @@ async function ask(
     const answer = decodeDnsAnswer(bytes);
     return answer?.id === id ? answer : undefined;
   };
-  return askUdp({ to: { address: server, port }, encode: () => encodeDnsQuery(id, name), decode }, ports, signal);
+  return queryUdp({ to: { address: server, port }, encode: () => encodeDnsQuery(id, name), decode }, ports, signal);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defineFault } from '../../../core/fault.ts';
-import type { AskHttp, HttpAnswer } from '../../../core/ports.ts';
+import type { FetchHttp, HttpResult } from '../../../core/ports.ts';
 import { firstHostOf, parseReference, probeImage } from './probe-image.ts';
 
 const silent = defineFault<{ url: string }>('test/probe-image-silent', {
@@ -12,9 +12,9 @@ const silent = defineFault<{ url: string }>('test/probe-image-silent', {
 const never = new AbortController().signal;
 const image = 'ghcr.io/siderolabs/installer:v1.13.9';
 
-function registry(answers: Record<string, Partial<HttpAnswer>>) {
+function registry(answers: Record<string, Partial<HttpResult>>) {
   const asked: string[] = [];
-  const ask: AskHttp = async ({ method, url, headers = {} }) => {
+  const ask: FetchHttp = async ({ method, url, headers = {} }) => {
     const line = `${method} ${url}${headers['authorization'] === undefined ? '' : ` ${headers['authorization']}`}`;
     asked.push(line);
     const answer = answers[line];

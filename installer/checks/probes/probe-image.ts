@@ -1,5 +1,5 @@
 import { faultFrom } from '../../../core/fault.ts';
-import type { AskHttp, HttpAnswer } from '../../../core/ports.ts';
+import type { FetchHttp, HttpResult } from '../../../core/ports.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseChallenge, parseToken } from '../../artifact/registry-challenge.ts';
 import type { ImageAnswer } from './probes.ts';
@@ -20,12 +20,12 @@ export const anyManifest = [
 export async function probeImage(
   reference: string,
   registries: RackSpec['registries'],
-  ask: AskHttp,
+  ask: FetchHttp,
   signal: AbortSignal,
 ): Promise<ImageAnswer> {
   const { host, repository, version } = parseReference(reference);
   let last: ImageAnswer = { kind: 'unasked', why: 'no registry endpoint is allowed' };
-  for (const base of placesOf(host, registries)) {
+  for (const base of endpointsOf(host, registries)) {
     last = await probeAt(`${base}/${repository}/manifests/${version}`, ask, signal).catch((thrown: unknown) => ({
       kind: 'unasked' as const,
       why: faultFrom(thrown).message,
@@ -52,11 +52,11 @@ export function parseReference(reference: string): { host: string; repository: s
  * address.
  */
 export function firstHostOf(reference: string, registries: RackSpec['registries']): string {
-  const [place = ''] = placesOf(parseReference(reference).host, registries);
+  const [place = ''] = endpointsOf(parseReference(reference).host, registries);
   return URL.parse(place)?.hostname ?? '';
 }
 
-function placesOf(host: string, registries: RackSpec['registries']): readonly string[] {
+function endpointsOf(host: string, registries: RackSpec['registries']): readonly string[] {
   const mirror = registries?.mirrors[host] ?? registries?.mirrors['*'];
   const endpoints = (mirror?.endpoints ?? []).map((endpoint) => {
     const base = endpoint.replace(/\/$/, '');
@@ -66,7 +66,7 @@ function placesOf(host: string, registries: RackSpec['registries']): readonly st
   return mirror === undefined || mirror.fallback ? [...endpoints, own] : endpoints;
 }
 
-async function probeAt(url: string, ask: AskHttp, signal: AbortSignal): Promise<ImageAnswer> {
+async function probeAt(url: string, ask: FetchHttp, signal: AbortSignal): Promise<ImageAnswer> {
   const head = (headers: Record<string, string>) =>
     ask({ method: 'HEAD', url, headers: { accept: anyManifest, ...headers } }, signal);
   const first = await head({});
@@ -79,7 +79,7 @@ async function probeAt(url: string, ask: AskHttp, signal: AbortSignal): Promise<
 }
 
 /** Fetches the registry's anonymous token. */
-async function tokenFor({ headers }: HttpAnswer, ask: AskHttp, signal: AbortSignal): Promise<string | undefined> {
+async function tokenFor({ headers }: HttpResult, ask: FetchHttp, signal: AbortSignal): Promise<string | undefined> {
   const url = parseChallenge(headers['www-authenticate']);
   if (url === undefined) return undefined;
   const { status, text } = await ask({ method: 'GET', url: url.href }, signal);

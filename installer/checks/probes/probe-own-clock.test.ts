@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
-import { probeOwnClock } from './probe-own-clock.ts';
+import { probeLocalClock } from './probe-own-clock.ts';
 import { decodeSntpAnswer, encodeSntpQuery } from './sntp-message.ts';
 
 const from1900 = 2_208_988_800;
@@ -39,7 +39,7 @@ async function serve(answer: (query: Uint8Array) => Uint8Array) {
 }
 
 const probe = (port: number, isSynchronized?: boolean, timeServers = ['127.0.0.1']) =>
-  probeOwnClock(
+  probeLocalClock(
     { network: { timeServers, nameservers: [] as string[] } as never },
     {
       network: nodeNetwork,
@@ -51,7 +51,7 @@ const probe = (port: number, isSynchronized?: boolean, timeServers = ['127.0.0.1
     signal,
   );
 
-describe('probeOwnClock', () => {
+describe('probeLocalClock', () => {
   it.each([60_000, -60_000])('measures the offset of an NTP server: %d ms', async (ahead) => {
     const port = await serve((query) => answerTo(query, ahead));
     const { servers, isSynchronized } = await probe(port, true);

@@ -1,12 +1,12 @@
 import type { Clock, HostClock, Network, Random } from '../../../core/ports.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseIpv4 } from '../../../core/values/ipv4.ts';
-import { askUdp } from './ask-udp.ts';
+import { queryUdp } from './ask-udp.ts';
 import { probeDns } from './probe-dns.ts';
-import type { OwnClock } from './probes.ts';
+import type { LocalClock } from './probes.ts';
 import { decodeSntpAnswer, encodeSntpQuery } from './sntp-message.ts';
 
-export interface OwnClockProbe {
+export interface LocalClockProbe {
   readonly network: Pick<Network, 'openUdp'>;
   readonly clock: Pick<Clock, 'now' | 'sleep'>;
   readonly random: Random;
@@ -19,16 +19,16 @@ export interface OwnClockProbe {
  * Measures this computer's clock against the rack file's NTP servers, which the machines will use, and reads the
  * operating system's synchronization status. Never rejects.
  */
-export async function probeOwnClock(
+export async function probeLocalClock(
   { network: { timeServers, nameservers } }: Pick<RackSpec, 'network'>,
-  probe: OwnClockProbe,
+  probe: LocalClockProbe,
   signal: AbortSignal,
-): Promise<OwnClock> {
+): Promise<LocalClock> {
   const [isSynchronized, ...readings] = await Promise.all([
     probe.host.isClockSynchronized().catch(() => undefined),
     ...timeServers.map(async (server) => {
       const address = await addressOf(server, nameservers, probe, signal);
-      const reading = address === undefined ? undefined : await askTime(address, probe, signal);
+      const reading = address === undefined ? undefined : await queryTime(address, probe, signal);
       return reading === undefined ? { server } : { server, ...reading };
     }),
   ]);
@@ -38,7 +38,7 @@ export async function probeOwnClock(
 async function addressOf(
   server: string,
   nameservers: readonly string[],
-  probe: OwnClockProbe,
+  probe: LocalClockProbe,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   if (parseIpv4(server) !== undefined) return server;
@@ -54,9 +54,9 @@ async function addressOf(
  * Measures the offset and round-trip time in milliseconds. Returns `undefined` if the server is unreachable or
  * unsynchronized.
  */
-async function askTime(
+async function queryTime(
   address: string,
-  { clock, random, port = 123, network }: OwnClockProbe,
+  { clock, random, port = 123, network }: LocalClockProbe,
   signal: AbortSignal,
 ): Promise<{ readonly aheadOfServer: number; readonly roundTrip: number } | undefined> {
   // Use a new cookie for each attempt, because a late response to an earlier one would give a wrong offset.
@@ -74,5 +74,5 @@ async function askTime(
     const behind = (answer.receivedAt - sentAt + (answer.sentAt - at)) / 2;
     return { aheadOfServer: -behind, roundTrip: at - sentAt - (answer.sentAt - answer.receivedAt) };
   };
-  return askUdp({ to: { address, port }, encode, decode }, { network, clock }, signal);
+  return queryUdp({ to: { address, port }, encode, decode }, { network, clock }, signal);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { probePackets } from './probe-packets.ts';
+import { probeMtu } from './probe-packets.ts';
 
 const { signal } = new AbortController();
 /** A network path with this MTU. */
@@ -10,10 +10,10 @@ const probe = (carries: number, wantedBytes: number, mtuBytes = 9000) => {
     sizes.push(sizeBytes);
     return sizeBytes + 28 <= carries ? 'refused' : 'silent';
   };
-  return probePackets('10.0.0.101', { wantedBytes, knockUdp, link }, signal).then((answer) => ({ answer, sizes }));
+  return probeMtu('10.0.0.101', { wantedBytes, knockUdp, link }, signal).then((answer) => ({ answer, sizes }));
 };
 
-describe('probePackets', () => {
+describe('probeMtu', () => {
   it('reports that a packet of the given size gets through', async () => {
     expect(await probe(9000, 9000)).toEqual({ answer: { kind: 'through', sizeBytes: 9000 }, sizes: [0, 8972] });
   });
@@ -28,7 +28,7 @@ describe('probePackets', () => {
     const answers = ['refused', 'silent', 'refused', 'refused'] as const;
     let asked = 0;
     const knockUdp = async () => answers[asked++] ?? 'silent';
-    const answer = await probePackets('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal);
+    const answer = await probeMtu('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal);
     expect(answer).toEqual({ kind: 'through', sizeBytes: 1500 });
   });
 
@@ -40,7 +40,7 @@ describe('probePackets', () => {
     expect((await probe(0, 1500)).answer).toMatchObject({ kind: 'unasked' });
     const link = { name: 'eth1', ipv4: [] };
     const knockUdp = async () => 'refused' as const;
-    expect(await probePackets('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal)).toMatchObject({
+    expect(await probeMtu('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal)).toMatchObject({
       kind: 'unasked',
     });
   });

@@ -1,4 +1,4 @@
-import type { KnockUdp, NetworkInterface } from '../../../core/ports.ts';
+import type { NetworkInterface, ProbeUdp } from '../../../core/ports.ts';
 import type { PacketAnswer } from './probes.ts';
 
 /** The IPv4 header without options, plus the UDP header. */
@@ -6,7 +6,7 @@ const headerBytes = 28;
 /** The probe relies on nothing listening on this port. */
 const discardPort = 9;
 /** With another host sending two datagrams a second, a single round was wrong for about one machine in five. */
-const turns = 3;
+const rounds = 3;
 
 /**
  * Tests whether an IP packet of a given size reaches a machine unfragmented. The machine replies to a datagram for a
@@ -14,9 +14,9 @@ const turns = 3;
  * to the large one is meaningful. The two then alternate, because the machine sends only one reply a second and another
  * host may have used it.
  */
-export async function probePackets(
+export async function probeMtu(
   address: string,
-  { wantedBytes, knockUdp, link }: { wantedBytes: number; knockUdp: KnockUdp; link: NetworkInterface | undefined },
+  { wantedBytes, knockUdp, link }: { wantedBytes: number; knockUdp: ProbeUdp; link: NetworkInterface | undefined },
   signal: AbortSignal,
 ): Promise<PacketAnswer> {
   const own = link?.mtuBytes;
@@ -24,11 +24,14 @@ export async function probePackets(
   if (own === undefined || sizeBytes <= headerBytes)
     return { kind: 'unasked', why: "the MTU of this computer's interface is unknown" };
   const knock = (bytes: number) => knockUdp({ address, port: discardPort }, bytes, signal);
-  const mute = { kind: 'unasked', why: 'it sends no ICMP port-unreachable replies, or a firewall drops them' } as const;
-  if ((await knock(0)) !== 'refused') return mute;
-  for (let turn = 0; turn < turns; turn += 1) {
+  const noReplies = {
+    kind: 'unasked',
+    why: 'it sends no ICMP port-unreachable replies, or a firewall drops them',
+  } as const;
+  if ((await knock(0)) !== 'refused') return noReplies;
+  for (let turn = 0; turn < rounds; turn += 1) {
     if ((await knock(sizeBytes - headerBytes)) === 'refused') return { kind: 'through', sizeBytes };
-    if (signal.aborted || (await knock(0)) !== 'refused') return mute;
+    if (signal.aborted || (await knock(0)) !== 'refused') return noReplies;
   }
   return { kind: 'lost', sizeBytes };
 }

@@ -6,14 +6,14 @@ import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
 import type { RackPorts } from '../../../rack/run/open-rack.ts';
 import { installerImage } from '../../../talos/index.ts';
-import { usualMtu } from '../link-checks.ts';
-import { findAddressHolder, type HolderProbe, shortMemory } from './find-address-holder.ts';
+import { defaultMtu } from '../link-checks.ts';
+import { findAddressHolder, type HolderProbe, shortStaleArpTime } from './find-address-holder.ts';
 import { probeBmc } from './probe-bmc.ts';
 import { probeClock } from './probe-clock.ts';
 import { probeDns } from './probe-dns.ts';
 import { firstHostOf, probeImage } from './probe-image.ts';
-import { probeOwnClock } from './probe-own-clock.ts';
-import { probePackets } from './probe-packets.ts';
+import { probeLocalClock } from './probe-own-clock.ts';
+import { probeMtu } from './probe-packets.ts';
 import type { MachineProbes, Probes, RackProbes } from './probes.ts';
 
 interface ProbeInput {
@@ -24,7 +24,7 @@ interface ProbeInput {
 }
 
 /** How many machines are probed concurrently. */
-const atOnce = 32;
+const concurrency = 32;
 
 /** Runs the network probes that the preflight checks need beyond what the machines report. Read-only; never rejects. */
 export async function probeRack(names: readonly string[], input: ProbeInput): Promise<Probes> {
@@ -38,7 +38,7 @@ export async function probeRack(names: readonly string[], input: ProbeInput): Pr
       if (probes.roundTrip !== undefined) roundTrips.set(name, probes.roundTrip);
     }
   };
-  const [rack] = await Promise.all([probeWhole(input), ...Array.from({ length: atOnce }, worker)]);
+  const [rack] = await Promise.all([probeNetwork(input), ...Array.from({ length: concurrency }, worker)]);
   return { rack: { ...rack, roundTrips }, machines };
 }
 
@@ -53,19 +53,19 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
   const link = ports.network.interfaces().find((one) => one.name === interfaceName);
   // A packet above the interface's current MTU would say nothing about the path.
   const carrier = talos?.addresses.find(({ cidr }) => cidr.split('/')[0] === talos.address)?.link;
-  const takes = talos?.links.find(({ name: port }) => port === carrier)?.mtu ?? usualMtu;
-  const wantedBytes = Math.min(entry.network?.mtu ?? usualMtu, takes);
+  const takes = talos?.links.find(({ name: port }) => port === carrier)?.mtu ?? defaultMtu;
+  const wantedBytes = Math.min(entry.network?.mtu ?? defaultMtu, takes);
   const trying =
     talos === undefined
       ? Promise.resolve(undefined)
-      : probePackets(talos.address, { wantedBytes, knockUdp: ports.knockUdp, link }, signal);
+      : probeMtu(talos.address, { wantedBytes, knockUdp: ports.knockUdp, link }, signal);
   // A machine rate-limits its ICMP replies, so the two probes must not hit it at the same time.
   const before = talos?.address === entry.address ? trying : undefined;
   const asking = async () => {
     await before;
     return findAddressHolder(entry.address, { ...ports, interfaceName, expected: machine?.macs ?? [] }, signal);
   };
-  const [address, packets, spoken, bmc] = await Promise.all([
+  const [address, packets, clockResult, bmc] = await Promise.all([
     asking(),
     trying,
     talos === undefined ? undefined : probeClock(talos, { ...ports, address: link?.ipv4[0]?.address }, signal),
@@ -75,25 +75,25 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
     address,
     ...(packets === undefined ? {} : { packets }),
     ...(bmc === undefined ? {} : { bmc }),
-    ...spoken,
+    ...clockResult,
   };
 }
 
-async function probeWhole({ spec, rack, ports, signal }: ProbeInput): Promise<RackProbes> {
+async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<RackProbes> {
   const { network, registries } = spec;
   const reference = installerImage(spec);
   const name = firstHostOf(reference, registries);
-  const who = (address: string, expected: readonly MacAddress[], more: Pick<HolderProbe, 'memory'> = {}) =>
+  const holderOf = (address: string, expected: readonly MacAddress[], more: Pick<HolderProbe, 'memory'> = {}) =>
     findAddressHolder(address, { ...ports, ...more, interfaceName: network.interface, expected }, signal);
   // A machine that is unreachable or back in maintenance mode may have held the VIP until a moment ago.
   const members = [...rack.machines.values()].filter(({ talos }) => talos?.mode === 'configured');
   const [vip, gateway, ownClock, answer, dns] = await Promise.all([
-    who(
+    holderOf(
       network.vip,
       members.flatMap(({ macs }) => macs),
     ),
-    network.gateway === undefined ? undefined : who(network.gateway, [], { memory: shortMemory }),
-    probeOwnClock(spec, ports, signal),
+    network.gateway === undefined ? undefined : holderOf(network.gateway, [], { memory: shortStaleArpTime }),
+    probeLocalClock(spec, ports, signal),
     probeImage(reference, registries, ports.askHttp, signal),
     // A registry that is given by IP address needs no DNS server.
     Promise.all(

@@ -40,7 +40,7 @@ export type PacketAnswer =
   | { readonly kind: 'unasked'; readonly why: string };
 
 /** The state of this computer's clock. */
-export interface OwnClock {
+export interface LocalClock {
   /** As the operating system reports it. Absent if it does not. */
   readonly isSynchronized?: boolean;
   /** The offsets from the rack file's NTP servers, in milliseconds. Absent for an unreachable server. */
@@ -70,7 +70,7 @@ export interface RackProbes {
   /** The queried name and each DNS server's response. An IP address is not queried. */
   readonly dns?: { readonly name: string; readonly answers: ReadonlyMap<string, NameServerAnswer> };
   readonly image?: { readonly reference: string; readonly answer: ImageAnswer };
-  readonly ownClock?: OwnClock;
+  readonly ownClock?: LocalClock;
   /** Each machine's round-trip time in milliseconds. */
   readonly roundTrips?: ReadonlyMap<string, number>;
 }

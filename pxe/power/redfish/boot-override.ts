@@ -7,7 +7,7 @@ import type { RedfishCalls, RedfishObject } from './redfish-calls.ts';
  * Variants of the one-time boot override that different BMCs need. Each is tried until a read confirms it, because some
  * BMCs accept the request without applying it (bmc-toolbox/bmclib#459).
  */
-const forms: readonly { readonly why: string; readonly boot: (now: RedfishObject) => RedfishObject }[] = [
+const variants: readonly { readonly why: string; readonly boot: (now: RedfishObject) => RedfishObject }[] = [
   {
     why: 'Supermicro reverts to Legacy if the mode is omitted (DMTF/Redfishtool#106)',
     boot: ({ BootSourceOverrideMode: mode }) => (mode === undefined ? {} : { BootSourceOverrideMode: mode }),
@@ -27,21 +27,22 @@ export async function overrideBoot(
   const what = 'set a one-time network boot';
   // AMI keeps pending settings in a separate settings object (DMTF/Redfish-Tacklebox#144).
   const settings = (content['@Redfish.Settings'] as { SettingsObject?: unknown } | undefined)?.SettingsObject;
-  const future = linkIn(settings);
-  const hasFuture =
-    future !== undefined && 'BootSourceOverrideTarget' in bootOf(await calls.get(future, signal).catch(() => ({})));
-  const place = hasFuture ? future : path;
+  const settingsPath = linkIn(settings);
+  const hasSettingsObject =
+    settingsPath !== undefined &&
+    'BootSourceOverrideTarget' in bootOf(await calls.get(settingsPath, signal).catch(() => ({})));
+  const resourcePath = hasSettingsObject ? settingsPath : path;
   let failure: Fault | undefined;
-  for (const { boot } of forms) {
-    const wish = { BootSourceOverrideEnabled: 'Once', BootSourceOverrideTarget: target, ...boot(now) };
-    failure = await calls.patch(place, { Boot: wish }, what, signal).then(
+  for (const { boot } of variants) {
+    const override = { BootSourceOverrideEnabled: 'Once', BootSourceOverrideTarget: target, ...boot(now) };
+    failure = await calls.patch(resourcePath, { Boot: override }, what, signal).then(
       () => undefined,
       (thrown: unknown) => faultFrom(thrown),
     );
-    const { BootSourceOverrideTarget: kept, BootSourceOverrideEnabled: enabled } = bootOf(
-      await calls.get(place, signal),
+    const { BootSourceOverrideTarget: applied, BootSourceOverrideEnabled: enabled } = bootOf(
+      await calls.get(resourcePath, signal),
     );
-    if (failure === undefined && kept === target && enabled !== 'Disabled') return;
+    if (failure === undefined && applied === target && enabled !== 'Disabled') return;
   }
   throw failure ?? powerRefused({ by, what, why: 'the BMC accepted the request but did not apply it' });
 }

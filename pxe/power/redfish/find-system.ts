@@ -1,5 +1,5 @@
-import { isSameUuid, isTellingUuid } from '../../../core/values/smbios-uuid.ts';
-import { systemUnclear } from '../power-faults.ts';
+import { isIdentifyingUuid, isSameUuid } from '../../../core/values/smbios-uuid.ts';
+import { systemAmbiguous } from '../power-faults.ts';
 import type { RedfishCalls, RedfishObject } from './redfish-calls.ts';
 
 export interface RedfishSystem {
@@ -21,13 +21,15 @@ export async function findSystem(
   const paths = (Array.isArray(members) ? members : []).flatMap((member) => linkIn(member) ?? []);
   const systems: RedfishSystem[] = [];
   for (const path of paths) systems.push({ path, content: await calls.get(path, signal) });
-  const told = ({ content: { UUID: own } }: RedfishSystem) => (typeof own === 'string' ? own.toLowerCase() : '');
-  const same = systems.find((one) => uuid !== undefined && isSameUuid(told(one), uuid));
+  const uuidOfSystem = ({ content: { UUID: own } }: RedfishSystem) =>
+    typeof own === 'string' ? own.toLowerCase() : '';
+  const same = systems.find((one) => uuid !== undefined && isSameUuid(uuidOfSystem(one), uuid));
   const [only, ...others] = systems;
   // A missing or placeholder UUID does not rule out a match.
-  const isPossible = uuid === undefined || only === undefined || !isTellingUuid(told(only)) || !isTellingUuid(uuid);
+  const isPossible =
+    uuid === undefined || only === undefined || !isIdentifyingUuid(uuidOfSystem(only)) || !isIdentifyingUuid(uuid);
   const found = same ?? (others.length === 0 && isPossible ? only : undefined);
-  if (found === undefined) throw systemUnclear({ by, uuid, uuids: systems.map(told) });
+  if (found === undefined) throw systemAmbiguous({ by, uuid, uuids: systems.map(uuidOfSystem) });
   return found;
 }
 

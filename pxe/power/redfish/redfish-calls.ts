@@ -1,10 +1,10 @@
-import type { AskPinned, HttpAnswer, PinnedCall } from '../../../core/ports.ts';
+import type { FetchPinned, HttpResult, PinnedCall } from '../../../core/ports.ts';
 import type { PowerLogin } from '../machine-power.ts';
 import { loginRefused, powerRefused } from '../power-faults.ts';
 
 export type RedfishObject = Readonly<Record<string, unknown>>;
 
-export interface RedfishPlace {
+export interface RedfishTarget {
   readonly address: string;
   readonly port: number;
   /** See `PinnedCall`. */
@@ -25,8 +25,8 @@ export interface RedfishCalls {
   patch(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
 }
 
-export function redfishCalls(place: RedfishPlace, askPinned: AskPinned): RedfishCalls {
-  const { address, port, certificate, login, by } = place;
+export function redfishCalls(target: RedfishTarget, askPinned: FetchPinned): RedfishCalls {
+  const { address, port, certificate, login, by } = target;
   const authorization = `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`;
   const send = async (call: Pick<PinnedCall, 'method' | 'headers' | 'body'>, path: string, signal: AbortSignal) => {
     const url = `https://${address}:${port}${path}`;
@@ -49,14 +49,14 @@ export function redfishCalls(place: RedfishPlace, askPinned: AskPinned): Redfish
     get: async (path, signal) => (await read(path, signal)).content,
     async post(path, body, what, signal) {
       const answer = await write('POST', path, body, {}, signal);
-      if (!isWell(answer)) throw powerRefused({ by, what, why: reasonIn(answer) });
+      if (!isSuccess(answer)) throw powerRefused({ by, what, why: reasonIn(answer) });
     },
     async patch(path, body, what, signal) {
       const { etag } = await read(path, signal);
-      let answer: HttpAnswer | undefined;
-      for (const match of matchesOf(etag)) {
+      let answer: HttpResult | undefined;
+      for (const match of ifMatchHeaders(etag)) {
         answer = await write('PATCH', path, body, match, signal);
-        if (isWell(answer)) return;
+        if (isSuccess(answer)) return;
         if (answer.status !== 412 && answer.status !== 428) break;
       }
       throw powerRefused({ by, what, why: answer === undefined ? 'no response' : reasonIn(answer) });
@@ -70,10 +70,10 @@ type Headers = Readonly<Record<string, string>>;
  * The If-Match headers to try. AMI's service, on Lenovo, Gigabyte and ASRock boards, rejects a change without one
  * (stmcginnis/gofish#171). Others accept the ETag only without the W/ prefix that they send it with.
  */
-const matchesOf = (etag: unknown): readonly Headers[] =>
+const ifMatchHeaders = (etag: unknown): readonly Headers[] =>
   typeof etag !== 'string' ? [{}] : [...new Set([etag, etag.replace(/^W\//, '')])].map((tag) => ({ 'if-match': tag }));
 
-const isWell = ({ status }: HttpAnswer) => status >= 200 && status < 300;
+const isSuccess = ({ status }: HttpResult) => status >= 200 && status < 300;
 
 function objectIn(text: string): RedfishObject | undefined {
   try {
@@ -85,9 +85,9 @@ function objectIn(text: string): RedfishObject | undefined {
 }
 
 /** Describes an error response, with the BMC's message if there is one. */
-function reasonIn({ status, text }: HttpAnswer): string {
+function reasonIn({ status, text }: HttpResult): string {
   const { error } = (objectIn(text) ?? {}) as { error?: { message?: unknown; '@Message.ExtendedInfo'?: unknown } };
   const [first] = [error?.['@Message.ExtendedInfo']].flat() as readonly ({ Message?: unknown } | undefined)[];
-  const said = first?.Message ?? error?.message;
-  return `HTTP ${status}${typeof said === 'string' ? `, ${said.slice(0, 300)}` : ''}`;
+  const detail = first?.Message ?? error?.message;
+  return `HTTP ${status}${typeof detail === 'string' ? `, ${detail.slice(0, 300)}` : ''}`;
 }

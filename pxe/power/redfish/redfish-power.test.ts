@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AskPinned, PinnedCall } from '../../../core/ports.ts';
+import type { FetchPinned, PinnedCall } from '../../../core/ports.ts';
 import { redfishPower } from './redfish-power.ts';
 
 const uuid = '4c4c4544-0051-3010-8052-b4c04f4e3732';
@@ -28,7 +28,7 @@ function board({ documents = {}, onPatch }: Board = {}) {
     },
     ...documents,
   };
-  const askPinned: AskPinned = async (call) => {
+  const askPinned: FetchPinned = async (call) => {
     const path = new URL(call.url).pathname;
     const answer = (status: number, content: object = {}) => ({ status, headers: {}, text: JSON.stringify(content) });
     if (call.method === 'GET') return answer(path in all ? 200 : 404, all[path]);

@@ -1,11 +1,11 @@
-import type { AskPinned } from '../../../core/ports.ts';
+import type { FetchPinned } from '../../../core/ports.ts';
 import type { MachinePower, PowerState } from '../machine-power.ts';
-import { powerCannot } from '../power-faults.ts';
+import { powerUnsupported } from '../power-faults.ts';
 import { overrideBoot } from './boot-override.ts';
 import { findSystem, type RedfishSystem } from './find-system.ts';
-import { type RedfishCalls, type RedfishPlace, redfishCalls } from './redfish-calls.ts';
+import { type RedfishCalls, type RedfishTarget, redfishCalls } from './redfish-calls.ts';
 
-export interface RedfishOptions extends RedfishPlace {
+export interface RedfishOptions extends RedfishTarget {
   /** The machine's UUID, if known. */
   readonly uuid: string | undefined;
 }
@@ -14,16 +14,16 @@ export interface RedfishOptions extends RedfishPlace {
  * Controls a machine's power over Redfish (DMTF DSP0266, ComputerSystem). The system is looked up for each call,
  * because boards get replaced.
  */
-export function redfishPower(options: RedfishOptions, askPinned: AskPinned): MachinePower {
+export function redfishPower(options: RedfishOptions, askPinned: FetchPinned): MachinePower {
   const { by } = options;
   const calls = redfishCalls(options, askPinned);
   const system = (signal: AbortSignal) => findSystem(calls, options, signal);
-  const reset = async (wishes: readonly string[], what: string, signal: AbortSignal) => {
+  const reset = async (resetTypes: readonly string[], what: string, signal: AbortSignal) => {
     const { content } = await system(signal);
     const action = actionOf(content);
     const allowed = await allowedResets(action, calls, signal);
-    const type = wishes.find((wish) => allowed?.includes(wish) ?? true);
-    if (action.target === undefined || type === undefined) throw powerCannot({ by, what });
+    const type = resetTypes.find((requested) => allowed?.includes(requested) ?? true);
+    if (action.target === undefined || type === undefined) throw powerUnsupported({ by, what });
     await calls.post(action.target, { ResetType: type }, what, signal);
   };
   return {
@@ -31,7 +31,7 @@ export function redfishPower(options: RedfishOptions, askPinned: AskPinned): Mac
     async status(signal) {
       const { content } = await system(signal);
       const state = states.get(String(content['PowerState']));
-      if (state === undefined) throw powerCannot({ by, what: 'report the power state' });
+      if (state === undefined) throw powerUnsupported({ by, what: 'report the power state' });
       return state;
     },
     on: (signal) => reset(['On', 'ForceOn'], 'power on the machine', signal),
@@ -41,11 +41,11 @@ export function redfishPower(options: RedfishOptions, askPinned: AskPinned): Mac
         : reset(['ForceOff'], 'power off the machine', signal),
     async identify(isOn, signal) {
       const { path, content } = await system(signal);
-      const wish =
+      const requested =
         'LocationIndicatorActive' in content
           ? { LocationIndicatorActive: isOn }
           : { IndicatorLED: isOn ? 'Blinking' : 'Off' };
-      await calls.patch(path, wish, 'set the identify LED', signal);
+      await calls.patch(path, requested, 'set the identify LED', signal);
     },
     bootFromNetworkOnce: async (signal) => overrideBoot(calls, await system(signal), by, signal),
   };
@@ -78,6 +78,6 @@ async function allowedResets(
   const here = action['ResetType@Redfish.AllowableValues'];
   if (here !== undefined || info === undefined) return here;
   const { Parameters: parameters } = await calls.get(info, signal);
-  const told = parameters as readonly { readonly Name?: string; readonly AllowableValues?: readonly string[] }[];
-  return told.find(({ Name: name }) => name === 'ResetType')?.AllowableValues;
+  const declared = parameters as readonly { readonly Name?: string; readonly AllowableValues?: readonly string[] }[];
+  return declared.find(({ Name: name }) => name === 'ResetType')?.AllowableValues;
 }

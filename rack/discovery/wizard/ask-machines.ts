@@ -1,9 +1,9 @@
 import type { Machine } from '../../../core/machines/machine.ts';
 import { renderDisk } from '../../machines/choosing/resolve-disk.ts';
 import { describeHardware } from '../../machines/describe-hardware.ts';
-import { readingOf, selectorOf, writableDisks } from '../render-entry.ts';
+import { lastObservationOf, selectorOf, writableDisks } from '../render-entry.ts';
 import { proposedControlPlanes, type StarterEntry } from '../render-starter.ts';
-import { type Interview, listIn } from './question.ts';
+import { parseListAnswer, type Wizard } from './question.ts';
 
 /** The disks that a selector can uniquely match. */
 function choicesOf(machine: Machine) {
@@ -18,18 +18,18 @@ function choicesOf(machine: Machine) {
 export const isInstallable = (machine: Machine): boolean => choicesOf(machine).length > 0;
 
 const describe = (machine: Machine) =>
-  `${machine.macs[0] ?? machine.id} at ${machine.address ?? 'no address'}  ${describeHardware(readingOf(machine) ?? {})}`;
+  `${machine.macs[0] ?? machine.id} at ${machine.address ?? 'no address'}  ${describeHardware(lastObservationOf(machine) ?? {})}`;
 
 const unknownIn = (answer: string, numbers: readonly string[]) => {
-  const unknown = listIn(answer).find((word) => !numbers.includes(word));
+  const unknown = parseListAnswer(answer).find((word) => !numbers.includes(word));
   return unknown === undefined ? undefined : `${unknown} is not the number of an included machine.`;
 };
 
 /** Prompts for the machines to include, their roles and their install disks. Returns control planes first. */
-export function* askMachines(machines: readonly Machine[]): Interview<readonly StarterEntry[]> {
+export function* promptMachines(machines: readonly Machine[]): Wizard<readonly StarterEntry[]> {
   const all = machines.map((_, at) => String(at + 1));
-  const without = (answer: string) => all.filter((number) => !listIn(answer).includes(number));
-  const taking = without(
+  const without = (answer: string) => all.filter((number) => !parseListAnswer(answer).includes(number));
+  const included = without(
     yield {
       id: 'left-out',
       explains: [
@@ -45,34 +45,34 @@ export function* askMachines(machines: readonly Machine[]): Interview<readonly S
         unknownIn(answer, all) ?? (without(answer).length === 0 ? 'At least one machine must remain.' : undefined),
     },
   );
-  const leading = listIn(
+  const controlPlanes = parseListAnswer(
     yield {
       id: 'control-planes',
       explains: [
         'Control planes run etcd: three tolerate one failure, five tolerate two. All other machines are workers.',
       ],
       asks: 'Numbers of the control planes',
-      proposed: taking.slice(0, proposedControlPlanes(taking.length)).join(' '),
+      proposed: included.slice(0, proposedControlPlanes(included.length)).join(' '),
       refuses: (answer) =>
-        unknownIn(answer, taking) ??
-        (new Set(listIn(answer)).size % 2 === 0 ? 'Choose an odd number of control planes.' : undefined),
+        unknownIn(answer, included) ??
+        (new Set(parseListAnswer(answer)).size % 2 === 0 ? 'Choose an odd number of control planes.' : undefined),
     },
   );
   const numbered = (numbers: readonly string[]) => machines.filter((_, at) => numbers.includes(String(at + 1)));
   const entries: StarterEntry[] = [];
   for (const [prefix, role, numbers] of [
-    ['cp', 'controlplane', leading],
-    ['node', 'worker', taking.filter((one) => !leading.includes(one))],
+    ['cp', 'controlplane', controlPlanes],
+    ['node', 'worker', included.filter((one) => !controlPlanes.includes(one))],
   ] as const)
     for (const [at, machine] of numbered(numbers).entries()) {
       const name = `${prefix}-${at + 1}`;
-      entries.push({ machine, words: { name, role, disk: yield* askDisk(name, machine) } });
+      entries.push({ machine, words: { name, role, disk: yield* promptDisk(name, machine) } });
     }
   return entries;
 }
 
 /** Prompts for the install disk, with no default. Returns its selector, or `undefined` if there is only one disk. */
-function* askDisk(name: string, machine: Machine): Interview<string | undefined> {
+function* promptDisk(name: string, machine: Machine): Wizard<string | undefined> {
   if (writableDisks(machine)?.length === 1) return undefined;
   const choices = choicesOf(machine);
   const chosen = (answer: string) => choices.find((_, at) => answer === String(at + 1))?.selector;

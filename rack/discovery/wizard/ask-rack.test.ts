@@ -3,8 +3,8 @@ import { emptyRack, observe } from '../../../core/machines/rack.ts';
 import { observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
 import { parseRackFile } from '../../file/parse-rack-file.ts';
 import { renderStarter } from '../render-starter.ts';
-import { askRack } from './ask-rack.ts';
-import { type Answers, runInterview } from './run-interview.ts';
+import { promptRack } from './ask-rack.ts';
+import { type Answers, runWizard } from './run-interview.ts';
 
 /** Four machines from 10.0.0.101 on. The last has disks with these serials; the others have one disk each. */
 function machinesWith(serials: readonly string[]) {
@@ -33,7 +33,7 @@ async function sit(typed: readonly string[], earlier: Answers = {}, serials = ['
     subnet: '10.0.0.0/24',
   };
   const [lines, said, kept] = [[...typed], [] as string[], { ...earlier }];
-  const starter = await runInterview(askRack({ ...known, machines: machinesWith(serials) }, '10.0.0.1'), earlier, {
+  const starter = await runWizard(promptRack({ ...known, machines: machinesWith(serials) }, '10.0.0.1'), earlier, {
     say: (line) => said.push(line),
     ask: async () => lines.shift(),
     keep: async (answers) => void Object.assign(kept, answers),

@@ -1,13 +1,13 @@
 import { parseIpv4, renderIpv4 } from '../../../core/values/ipv4.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { type Starter, type StarterEntry, subnetOf } from '../render-starter.ts';
-import { askMachines } from './ask-machines.ts';
-import { type Interview, listIn, reasonNotFree } from './question.ts';
+import { promptMachines } from './ask-machines.ts';
+import { addressProblem, parseListAnswer, type Wizard } from './question.ts';
 
 /** Prompts for the rack file values that `known` lacks. `own` is this host's address on the machine network. */
-export function* askRack(known: Starter & { readonly subnet: string }, own: string): Interview<Starter> {
+export function* promptRack(known: Starter & { readonly subnet: string }, own: string): Wizard<Starter> {
   const subnet = subnetOf(known.machines) ?? known.subnet;
-  const entries = yield* askMachines(known.machines);
+  const entries = yield* promptMachines(known.machines);
   const name = yield {
     id: 'name',
     explains: ['The cluster name cannot be changed later. It also names the kubeconfig.'],
@@ -19,7 +19,7 @@ export function* askRack(known: Starter & { readonly subnet: string }, own: stri
         : 'Use lower-case letters, digits and hyphens, starting with a letter.',
   };
   const taken = new Map(known.machines.map(({ address = '', id }) => [address, `machine ${id}`]));
-  const [gateway] = listIn(
+  const [gateway] = parseListAnswer(
     yield {
       id: 'gateway',
       explains: [
@@ -27,41 +27,46 @@ export function* askRack(known: Starter & { readonly subnet: string }, own: stri
       ],
       asks: `Default gateway in ${subnet}`,
       proposed: 'none',
-      refuses: (answer) => (answer === 'none' ? undefined : reasonNotFree(answer, subnet, taken)),
+      refuses: (answer) => (answer === 'none' ? undefined : addressProblem(answer, subnet, taken)),
     },
   );
   taken.set(own, 'this host').set(gateway ?? '', 'the gateway');
-  const nameservers = yield* askServers('DNS servers', 'Machines resolve registry names by DNS.');
-  const timeServers = yield* askServers('time servers', 'etcd does not start until the clock is synchronized by NTP.');
+  const nameservers = yield* promptServers('DNS servers', 'Machines resolve registry names by DNS.');
+  const timeServers = yield* promptServers(
+    'time servers',
+    'etcd does not start until the clock is synchronized by NTP.',
+  );
   const vip = yield {
     id: 'vip',
     explains: ['The control planes share a VIP for the Kubernetes API. It must be unused and outside any DHCP pool.'],
     asks: `Control plane VIP in ${subnet}`,
     proposed: known.vip,
-    refuses: (answer) => reasonNotFree(answer, subnet, taken),
+    refuses: (answer) => addressProblem(answer, subnet, taken),
   };
-  const chosen = yield* askAddresses(entries, subnet, taken.set(vip, 'the VIP'));
+  const chosen = yield* promptAddresses(entries, subnet, taken.set(vip, 'the VIP'));
   return { ...known, name, gateway, nameservers, timeServers, vip, chosen };
 }
 
-function* askServers(what: string, why: string): Interview<readonly string[]> {
-  return listIn(
+function* promptServers(what: string, why: string): Wizard<readonly string[]> {
+  return parseListAnswer(
     yield {
       id: what,
       explains: [`${why} Without your own ${what}, Talos uses public ones.`],
       asks: `Addresses of ${what}`,
       proposed: 'none',
       refuses: (answer) =>
-        listIn(answer).every((word) => parseIpv4(word) !== undefined) ? undefined : 'Enter IPv4 addresses, or none.',
+        parseListAnswer(answer).every((word) => parseIpv4(word) !== undefined)
+          ? undefined
+          : 'Enter IPv4 addresses, or none.',
     },
   );
 }
 
-function* askAddresses(
+function* promptAddresses(
   entries: readonly StarterEntry[],
   subnet: string,
   taken: ReadonlyMap<string, string>,
-): Interview<readonly StarterEntry[]> {
+): Wizard<readonly StarterEntry[]> {
   const row = (first: string) => {
     const value = parseIpv4(first);
     return value === undefined ? [first] : entries.map((_, at) => renderIpv4(value + at));
@@ -77,7 +82,7 @@ function* askAddresses(
       answer === 'keep'
         ? undefined
         : row(answer)
-            .map((one) => reasonNotFree(one, subnet, taken))
+            .map((one) => addressProblem(one, subnet, taken))
             .find(Boolean),
   };
   const addresses = first === 'keep' ? [] : row(first);

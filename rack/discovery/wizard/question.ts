@@ -14,14 +14,18 @@ export interface Question {
 }
 
 /** A generator that yields questions, receives their answers and returns the result. */
-export type Interview<Result> = Generator<Question, Result, string>;
+export type Wizard<Result> = Generator<Question, Result, string>;
 
 /** Splits a list answer; `none` is the empty list. */
-export const listIn = (answer: string): readonly string[] =>
+export const parseListAnswer = (answer: string): readonly string[] =>
   answer === 'none' ? [] : answer.split(/[\s,]+/).filter((word) => word !== '');
 
 /** Why an address cannot be assigned. `taken` maps addresses to their owners. */
-export function reasonNotFree(address: string, subnet: string, taken: ReadonlyMap<string, string>): string | undefined {
+export function addressProblem(
+  address: string,
+  subnet: string,
+  taken: ReadonlyMap<string, string>,
+): string | undefined {
   const [range, value] = [parseIpv4Subnet(subnet), parseIpv4(address)];
   if (range === undefined || value === undefined || !isHostOf(range, value))
     return `${address} is not a host address in ${subnet}.`;

@@ -1,9 +1,9 @@
-import type { Interview } from './question.ts';
+import type { Wizard } from './question.ts';
 
 /** Keyed by question id. */
 export type Answers = Readonly<Record<string, string>>;
 
-export interface Dialogue {
+export interface WizardIo {
   readonly say: (line: string) => void;
   /** Resolves to `undefined` if the operator quits. */
   readonly ask: (prompt: string) => Promise<string | undefined>;
@@ -15,10 +15,10 @@ export interface Dialogue {
  * Prompts for each question without a valid answer in `earlier`, until it has one. Returns `undefined` if the operator
  * quits.
  */
-export async function runInterview<Result>(
-  interview: Interview<Result>,
+export async function runWizard<Result>(
+  interview: Wizard<Result>,
   earlier: Answers,
-  { say, ask, keep }: Dialogue,
+  { say, ask, keep }: WizardIo,
 ): Promise<Result | undefined> {
   const answers = { ...earlier };
   let next = interview.next();

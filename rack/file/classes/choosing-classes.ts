@@ -1,6 +1,6 @@
 import type { ClassSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
-export interface ChoosingClass {
+export interface SelectorClass {
   readonly name: string;
   readonly of: ClassSpec;
   readonly selector: string;
@@ -9,7 +9,7 @@ export interface ChoosingClass {
 }
 
 /** Lists the classes that have a selector, in rack file order. */
-export const choosingClasses = ({ classes = {}, machines }: RackSpec): readonly ChoosingClass[] =>
+export const selectorClasses = ({ classes = {}, machines }: RackSpec): readonly SelectorClass[] =>
   Object.entries(classes).flatMap(([name, of]) => {
     if (of.selector === undefined) return [];
     const chosen = machines.filter((one) => one.isChosen === true && one.class === name).length;

@@ -1,10 +1,10 @@
 import type { Machine } from '../../../core/machines/machine.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../../core/values/plural.ts';
-import { choosingClasses } from './choosing-classes.ts';
-import { fitOf } from './class-selector.ts';
+import { selectorClasses } from './choosing-classes.ts';
+import { evaluateClassSelector } from './class-selector.ts';
 
-export type ClassVerdict =
+export type ClassMatch =
   | { readonly kind: 'none' }
   | { readonly kind: 'one'; readonly name: string }
   /** The machine matches several classes, so its class is ambiguous. */
@@ -13,27 +13,30 @@ export type ClassVerdict =
   | { readonly kind: 'unknown'; readonly name: string; readonly why: string };
 
 /** Finds the class whose selector matches a machine that has no entry in the rack file. Full classes count too. */
-export function classOfMachine(machine: Machine, spec: RackSpec): ClassVerdict {
-  const judged = choosingClasses(spec).map(({ name, selector }) => ({ name, fit: fitOf(selector, machine) }));
-  const [first, ...more] = judged.filter(({ fit }) => fit.kind === 'fits').map(({ name }) => name);
+export function matchClass(machine: Machine, spec: RackSpec): ClassMatch {
+  const evaluated = selectorClasses(spec).map(({ name, selector }) => ({
+    name,
+    fit: evaluateClassSelector(selector, machine),
+  }));
+  const [first, ...more] = evaluated.filter(({ fit }) => fit.kind === 'fits').map(({ name }) => name);
   if (first !== undefined && more.length > 0) return { kind: 'several', names: [first, ...more] };
-  for (const { name, fit } of judged) if (fit.kind === 'unknown') return { kind: 'unknown', name, why: fit.why };
+  for (const { name, fit } of evaluated) if (fit.kind === 'unknown') return { kind: 'unknown', name, why: fit.why };
   return first === undefined ? { kind: 'none' } : { kind: 'one', name: first };
 }
 
 /** Whether a machine without an entry could still be selected by a class that is not full. */
-export function mayBeChosen(machine: Machine, spec: RackSpec): boolean {
-  const open = choosingClasses(spec).filter((one) => one.open > 0);
+export function canBeSelectedByClass(machine: Machine, spec: RackSpec): boolean {
+  const open = selectorClasses(spec).filter((one) => one.open > 0);
   if (open.length === 0) return false;
-  const verdict = classOfMachine(machine, spec);
+  const verdict = matchClass(machine, spec);
   return verdict.kind === 'unknown' || (verdict.kind === 'one' && open.some(({ name }) => name === verdict.name));
 }
 
 /** Explains why a machine without an entry in the rack file is left alone. */
-export function reasonOfClasses(machine: Machine, spec: RackSpec): string {
-  const classes = choosingClasses(spec);
+export function explainUnassigned(machine: Machine, spec: RackSpec): string {
+  const classes = selectorClasses(spec);
   if (classes.length === 0) return 'it is not in the rack file';
-  const verdict = classOfMachine(machine, spec);
+  const verdict = matchClass(machine, spec);
   switch (verdict.kind) {
     case 'none':
       return 'it is not in the rack file and matches no class';

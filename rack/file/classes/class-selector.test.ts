@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import { type Machine, machineIdOf } from '../../../core/machines/machine.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
-import { fitOf, selectorProblem } from './class-selector.ts';
+import { evaluateClassSelector, selectorProblem } from './class-selector.ts';
 import { diskSchema, factSchema, linkSchema } from './machine-facts.ts';
 
 const mac = parseMac('52:54:00:00:00:01')!;
@@ -54,24 +54,24 @@ describe('class selector', () => {
     'machine.vendor == "Dell Inc." || machine.serial == "?"',
   ])('matches a machine for which it is true: %s', (selector) => {
     expect(selectorProblem(selector)).toBeUndefined();
-    expect(fitOf(selector, machine)).toEqual({ kind: 'fits' });
+    expect(evaluateClassSelector(selector, machine)).toEqual({ kind: 'fits' });
   });
 
   it('does not match a machine for which it is false', () => {
-    expect(fitOf('machine.vendor == "HPE"', machine)).toEqual({ kind: 'differs' });
+    expect(evaluateClassSelector('machine.vendor == "HPE"', machine)).toEqual({ kind: 'differs' });
   });
 
   it.each(['machine.serial == "X"', 'machine.secureBoot', 'machine.disks.all(d, d.signatures.size() == 0)'])(
     'returns unknown if a fact could not be read: %s',
     (selector) => {
       expect(selectorProblem(selector)).toBeUndefined();
-      expect(fitOf(selector, machine)).toMatchObject({ kind: 'unknown' });
+      expect(evaluateClassSelector(selector, machine)).toMatchObject({ kind: 'unknown' });
     },
   );
 
   it('returns unknown before the machine has been read through the Talos API', () => {
     const { talos: _, ...unread } = machine;
-    expect(fitOf('true', unread)).toMatchObject({ kind: 'unknown' });
+    expect(evaluateClassSelector('true', unread)).toMatchObject({ kind: 'unknown' });
   });
 
   it('supports every documented fact', () => {

@@ -1,21 +1,21 @@
 import { Environment, EvaluationError } from '@marcbachmann/cel-js';
 import type { Machine } from '../../../core/machines/machine.ts';
-import { DiskFacts, diskSchema, factSchema, factsOf, LinkFacts, linkSchema } from './machine-facts.ts';
+import { DiskFacts, diskSchema, factSchema, LinkFacts, linkSchema, selectorFactsOf } from './machine-facts.ts';
 
 /** Result of evaluating a selector. `unknown` means that it uses a fact that could not be read. */
-export type Fit =
+export type SelectorResult =
   | { readonly kind: 'fits' }
   | { readonly kind: 'differs' }
   | { readonly kind: 'unknown'; readonly why: string };
 
-let made: Environment | undefined;
+let cachedEnvironment: Environment | undefined;
 /** Creates the CEL environment on first use, since most rack files have no selectors. */
 function environment(): Environment {
-  made ??= new Environment({ limits: { maxAstNodes: 1000, maxDepth: 50 } })
+  cachedEnvironment ??= new Environment({ limits: { maxAstNodes: 1000, maxDepth: 50 } })
     .registerType('Disk', { ctor: DiskFacts, fields: { ...diskSchema } })
     .registerType('Link', { ctor: LinkFacts, fields: { ...linkSchema } })
     .registerVariable({ name: 'machine', schema: { ...factSchema } });
-  return made;
+  return cachedEnvironment;
 }
 
 /** Type-checks a selector. Returns the problem, or `undefined` if it is a boolean expression over known facts. */
@@ -29,11 +29,11 @@ export function selectorProblem(selector: string): string | undefined {
 }
 
 /** Evaluates a selector against a machine. The selector must have passed `selectorProblem`. */
-export function fitOf(selector: string, machine: Machine): Fit {
+export function evaluateClassSelector(selector: string, machine: Machine): SelectorResult {
   const { talos } = machine;
   if (talos === undefined) return { kind: 'unknown', why: 'it has not been read through the Talos API yet' };
   try {
-    const answer: unknown = environment().evaluate(selector, { machine: factsOf(machine, talos) });
+    const answer: unknown = environment().evaluate(selector, { machine: selectorFactsOf(machine, talos) });
     return answer === true ? { kind: 'fits' } : { kind: 'differs' };
   } catch (thrown) {
     if (!(thrown instanceof EvaluationError)) throw thrown;

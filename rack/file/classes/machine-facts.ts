@@ -48,10 +48,10 @@ type Facts<Schema> = Partial<Record<keyof Schema, unknown>>;
  * Collects the facts of a machine that runs Talos. Unknown facts are omitted, so a selector that uses one evaluates to
  * unknown.
  */
-export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts<typeof factSchema> {
+export function selectorFactsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts<typeof factSchema> {
   const { system, processors, memory, firmwareMode, secureBoot } = talos.hardware ?? {};
   const cores = processors?.map((processor) => processor.cores);
-  return known<Facts<typeof factSchema>>({
+  return withoutUndefined<Facts<typeof factSchema>>({
     uuid,
     macs,
     vendor: system?.vendor,
@@ -69,7 +69,7 @@ export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts
       .map(({ name, sizeBytes, model, serial, wwid, transport, rotational, signatures, isUnprobed }) =>
         Object.assign(
           new DiskFacts(),
-          known({
+          withoutUndefined({
             name,
             sizeGB: Number(sizeBytes) / 1e9,
             // Attributes that Talos omits are empty strings, as in its own selectors. SATA disks report no serial.
@@ -87,7 +87,7 @@ export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts
       .map(({ name, mac, isUp, driver, speedMbit }) =>
         Object.assign(
           new LinkFacts(),
-          known({
+          withoutUndefined({
             name,
             mac,
             up: isUp,
@@ -99,5 +99,5 @@ export function factsOf({ macs, uuid }: Machine, talos: TalosObservation): Facts
   });
 }
 
-const known = <Values extends object>(values: Values): Values =>
+const withoutUndefined = <Values extends object>(values: Values): Values =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as Values;

@@ -2,7 +2,7 @@ import {
   type Component,
   cozystackProblems,
   isCozystack,
-  nodeNeeds,
+  nodeRequirements,
   type PlatformProblem,
   selectComponents,
   servedAt,
@@ -20,12 +20,12 @@ export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
     ...(isCozystack(spec) ? cozystackProblems(spec) : sourceProblems(spec, components)),
     ...mirrorProblems(spec, components),
     ...subnetProblems(spec),
-    ...roomProblems(spec, components),
+    ...schedulingProblems(spec, components),
   ];
 }
 
 /** Requires a schedulable node. Without one the platform's pods stay Pending, and `up` waits forever. */
-function roomProblems(
+function schedulingProblems(
   { cluster, machines, classes = {} }: RackSpec,
   components: readonly Component[],
 ): PlatformProblem[] {
@@ -41,7 +41,7 @@ function subnetProblems(spec: RackSpec): PlatformProblem[] {
   const pods = { path: ['cluster', 'podSubnet'], subnet: parseIpv4Subnet(spec.cluster.podSubnet) };
   const services = { path: ['cluster', 'serviceSubnet'], subnet: parseIpv4Subnet(spec.cluster.serviceSubnet) };
   const nodes = { path: ['network', 'subnet'], subnet: parseIpv4Subnet(spec.network.subnet) };
-  return nodeNeeds(spec).flatMap(({ id, longestPodPrefix = 32, ownSubnet = '' }) => {
+  return nodeRequirements(spec).flatMap(({ id, longestPodPrefix = 32, ownSubnet = '' }) => {
     const own = parseIpv4Subnet(ownSubnet);
     const problems = [pods, services, nodes]
       .filter(({ subnet }) => own !== undefined && subnet !== undefined && subnetsOverlap(own, subnet))
@@ -65,7 +65,7 @@ function mirrorProblems({ platform }: RackSpec, components: readonly Component[]
 
 function sourceProblems(spec: RackSpec, components: readonly Component[]): PlatformProblem[] {
   const { source } = spec.flux;
-  if (source === undefined) return withoutSource(spec, components);
+  if (source === undefined) return missingSourceProblems(spec, components);
   if (source.kind !== 'OCIRepository' || !source.served) return [];
   if (components.length === 0) {
     return [
@@ -84,7 +84,7 @@ function sourceProblems(spec: RackSpec, components: readonly Component[]): Platf
  * Reports what `up` cannot install without a Flux source: an empty platform, a cluster without a CNI, a component that
  * is not a Helm chart, and one that needs volumes to start.
  */
-function withoutSource({ cluster }: RackSpec, components: readonly Component[]): PlatformProblem[] {
+function missingSourceProblems({ cluster }: RackSpec, components: readonly Component[]): PlatformProblem[] {
   const path = ['flux', 'source'];
   if (components.length === 0) {
     return [

@@ -1,4 +1,4 @@
-import { dig, digList, digText, nodeNeeds } from '../../../cluster/index.ts';
+import { dig, digList, digText, nodeRequirements } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 export function withPlatformPatches(spec: RackSpec): RackSpec {
   const own = spec.patches?.all ?? [];
   const isOwn = ({ path }: { readonly path: string }) => JSON.stringify(own).includes(path);
-  const needed = nodeNeeds(spec).flatMap(({ config }) =>
+  const needed = nodeRequirements(spec).flatMap(({ config }) =>
     config === undefined || createdFiles(config).some(isOwn) ? [] : [{ inline: { ...config } }],
   );
   if (needed.length === 0) return spec;

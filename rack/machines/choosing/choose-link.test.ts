@@ -3,7 +3,7 @@ import type { Link, TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { exampleRequest, exampleSpec } from '../../../talos/testing/example-request.ts';
-import { chooseLinks } from './choose-link.ts';
+import { resolveLinks } from './choose-link.ts';
 
 const mac = (last: number) => parseMac(`52:54:00:00:00:0${last}`)!;
 const link = (name: string, last: number, more: Partial<Link> = {}): Link => ({
@@ -27,11 +27,11 @@ const choose = (network: object | undefined, more: Partial<MachineSpec> = {}) =>
     'controlplane',
     exampleSpec({ machine: network === undefined ? {} : { network } }),
   );
-  return chooseLinks({ ...machine, ...more }, observation as unknown as TalosObservation);
+  return resolveLinks({ ...machine, ...more }, observation as unknown as TalosObservation);
 };
 const bond = (members: object[], more: object = {}) => ({ bond: { mode: 'active-backup', members, ...more } });
 
-describe('chooseLinks', () => {
+describe('resolveLinks', () => {
   it('picks the link with the entry MAC address, otherwise the one that the machine responds on', () => {
     expect(choose(undefined)).toEqual({ link: 'eno1' });
     expect(choose(undefined, { mac: mac(3) })).toEqual({ link: 'enp65s0f0' });

@@ -11,7 +11,7 @@ const noLink = defineFault<{ name: string; address: string }>('installer/no-link
   remedy: ({ name }) => `Set the mac of ${name} in the rack file to that of the link.`,
 });
 
-const linkUnclear = defineFault<{ name: string; where: string; why: string; links: readonly string[] }>(
+const linkAmbiguous = defineFault<{ name: string; where: string; why: string; links: readonly string[] }>(
   'installer/link-unclear',
   {
     kind: 'operator',
@@ -24,7 +24,7 @@ const linkUnclear = defineFault<{ name: string; where: string; why: string; link
 );
 
 /** The links that a machine's config refers to, by kernel name. */
-export interface ChosenLinks {
+export interface ResolvedLinks {
   /** The link that gets the machine address, if there is no bond. */
   readonly link: string;
   /** The ports of its bond. */
@@ -37,11 +37,11 @@ export interface ChosenLinks {
  * Resolves a machine's link selectors, without guessing. Faults: `installer/no-link`, and `installer/link-unclear` if a
  * selector matches no link, too many, or one that is already used.
  */
-export function chooseLinks(entry: MachineSpec, observation: TalosObservation): ChosenLinks {
-  const { bond, links: further = [] } = entry.network ?? {};
+export function resolveLinks(entry: MachineSpec, observation: TalosObservation): ResolvedLinks {
+  const { bond, links: additional = [] } = entry.network ?? {};
   const physical = observation.links.filter(({ isPhysical }) => isPhysical);
   const refuse = (where: string, why: string) =>
-    linkUnclear({ name: entry.name, where, why, links: physical.map(renderLink) });
+    linkAmbiguous({ name: entry.name, where, why, links: physical.map(renderLink) });
   const taken = new Map<string, string>();
   const take = (where: string, link: Link) => {
     const other = taken.get(link.name);
@@ -52,7 +52,7 @@ export function chooseLinks(entry: MachineSpec, observation: TalosObservation): 
 
   const members = bond?.members.flatMap((selector, at) => {
     const where = `network.bond.members[${at}]`;
-    const fitting = physical.filter((link) => fits(selector, link));
+    const fitting = physical.filter((link) => matchesSelector(selector, link));
     if (fitting.length === 0) throw refuse(where, 'matches no link');
     if (selector.mac !== undefined && fitting.length > 1) throw refuse(where, `matches ${fitting.length} links`);
     // A port may match several selectors, for example by MAC address and by driver.
@@ -61,12 +61,12 @@ export function chooseLinks(entry: MachineSpec, observation: TalosObservation): 
   if (bond?.count !== undefined && members?.length !== bond.count) {
     throw refuse('network.bond', `requires ${plural(bond.count, 'port')}, but matches ${members?.length ?? 0}`);
   }
-  const link = bond === undefined ? chooseLink(entry, observation) : bond.name;
+  const link = bond === undefined ? resolvePrimaryLink(entry, observation) : bond.name;
   const [carrier] = bond === undefined ? physical.filter(({ name }) => name === link) : [];
   if (carrier !== undefined) take('the link with the machine address', carrier);
-  const ports = further.map((selector, at) => {
+  const ports = additional.map((selector, at) => {
     const where = `network.links[${at}]`;
-    const [port, ...more] = physical.filter((one) => fits(selector, one));
+    const [port, ...more] = physical.filter((one) => matchesSelector(selector, one));
     if (port === undefined) throw refuse(where, 'matches no link');
     if (more.length > 0) throw refuse(where, `matches ${more.length + 1} links; allowed: exactly one`);
     return take(where, port);
@@ -78,7 +78,7 @@ export function chooseLinks(entry: MachineSpec, observation: TalosObservation): 
  * Kernel name of the link for the machine address: the one with the entry's MAC address, otherwise the one that it
  * responds on.
  */
-function chooseLink(entry: MachineSpec, { links, addresses, address }: TalosObservation): string {
+function resolvePrimaryLink(entry: MachineSpec, { links, addresses, address }: TalosObservation): string {
   const named = links.find((link) => link.isPhysical && link.mac === entry.mac);
   if (named !== undefined) return named.name;
   const carrier = addresses.find(({ cidr }) => cidr.split('/')[0] === address);
@@ -88,17 +88,17 @@ function chooseLink(entry: MachineSpec, { links, addresses, address }: TalosObse
 }
 
 /** An unknown property does not match. */
-function fits({ mac, name, driver, minSpeedMbps }: LinkSelector, link: Link): boolean {
+function matchesSelector({ mac, name, driver, minSpeedMbps }: LinkSelector, link: Link): boolean {
   return (
     (mac === undefined || link.mac === mac) &&
-    (name === undefined || matches(name, link.name)) &&
+    (name === undefined || matchesGlob(name, link.name)) &&
     (driver === undefined || link.driver === driver) &&
     (minSpeedMbps === undefined || (link.speedMbit ?? 0) >= minSpeedMbps)
   );
 }
 
 /** `*` is a wildcard. */
-function matches(pattern: string, text: string): boolean {
+function matchesGlob(pattern: string, text: string): boolean {
   const parts = pattern.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`));
   return new RegExp(`^${parts.join('.*')}$`).test(text);
 }

@@ -10,8 +10,8 @@ import { exampleSpec } from '../../../talos/testing/example-request.ts';
 import { bootIntent } from '../../boots/boot-intent.ts';
 import { settingsOf } from '../../memory/check-settings.ts';
 import { rackMemory } from '../../memory/rack-memory.ts';
-import { recallMachines } from '../../memory/recall-machines.ts';
-import { chooseMachines } from './choose-machines.ts';
+import { restoreClassMachines } from '../../memory/recall-machines.ts';
+import { selectClassMachines } from './choose-machines.ts';
 import { reasonToHold } from './resolve-machines.ts';
 
 const mac = (last: number) => parseMac(`52:54:00:00:10:${last.toString(16).padStart(2, '0')}`)!;
@@ -54,12 +54,12 @@ const specWith = (classes: object = { big }) => exampleSpec({ rack: { classes } 
 const chosenOf = ({ machines }: RackSpec) =>
   machines.filter((one) => one.isChosen).map((one) => [one.name, one.mac, one.address]);
 
-describe('chooseMachines', () => {
+describe('selectClassMachines', () => {
   it('selects matching machines and assigns names and addresses regardless of boot order', () => {
     const machines = [stranger(3, 512), stranger(1, 256), stranger(2, 64)];
     fc.assert(
       fc.property(fc.shuffledSubarray(machines, { minLength: 3 }), (order) => {
-        const { spec, waiting } = chooseMachines(specWith(), rackOf(...order), now);
+        const { spec, waiting } = selectClassMachines(specWith(), rackOf(...order), now);
         expect(waiting.size).toBe(0);
         expect(chosenOf(spec)).toEqual([
           ['big-1', mac(1), '10.0.0.50'],
@@ -71,10 +71,10 @@ describe('chooseMachines', () => {
   });
 
   it('waits if too few match and does not guess if too many do', () => {
-    const few = chooseMachines(specWith(), rackOf(stranger(1, 256)), now);
+    const few = selectClassMachines(specWith(), rackOf(stranger(1, 256)), now);
     expect(chosenOf(few.spec)).toEqual([]);
     expect(few.waiting.get('big')).toBe('found 1 of 2 machines');
-    const many = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256), stranger(3, 256)), now);
+    const many = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256), stranger(3, 256)), now);
     expect(chosenOf(many.spec)).toEqual([]);
     expect(many.waiting.get('big')).toMatch(/^3 machines match, but the class needs 2/);
   });
@@ -87,7 +87,7 @@ describe('chooseMachines', () => {
     };
     const spec = specWith({ big, nvme });
     const both = stranger(1, 256);
-    const choice = chooseMachines(spec, rackOf(both, stranger(2, 256)), now);
+    const choice = selectClassMachines(spec, rackOf(both, stranger(2, 256)), now);
     expect(chosenOf(choice.spec)).toEqual([]);
     expect(reasonToHold(both, spec, rackOf(both))).toBe('it fits the classes big and nvme; allowed: one');
     expect(bootIntent(both, { spec, rack: rackOf(both), isInstalled: () => false })).toMatchObject({ kind: 'hold' });
@@ -95,7 +95,7 @@ describe('chooseMachines', () => {
 
   it('does not select by an unknown fact', () => {
     const dark = stranger(1);
-    const { spec } = chooseMachines(specWith(), rackOf(dark, stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(dark, stranger(2, 256)), now);
     expect(chosenOf(spec)).toEqual([]);
     expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(/nobody can tell yet whether it is of the class big/);
   });
@@ -104,13 +104,13 @@ describe('chooseMachines', () => {
     const [entry] = specWith().machines;
     const named = { ...stranger(1, 256), macs: [entry!.mac!], uuid: '11111111-2222-3333-4444-555555555555' };
     const installed = stranger(2, 256, { mode: 'configured' });
-    const { waiting } = chooseMachines(specWith(), rackOf(named, installed, stranger(3, 256)), now);
+    const { waiting } = selectClassMachines(specWith(), rackOf(named, installed, stranger(3, 256)), now);
     expect(waiting.get('big')).toBe('found 1 of 2 machines');
   });
 
   it('keeps the current addresses for a class with DHCP', () => {
     const dhcp = { ...big, addresses: undefined, network: { dhcp: true } };
-    const { spec } = chooseMachines(specWith({ big: dhcp }), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith({ big: dhcp }), rackOf(stranger(1, 256), stranger(2, 256)), now);
     expect(chosenOf(spec).map(([, , address]) => address)).toEqual(['10.0.0.201', '10.0.0.202']);
   });
 });
@@ -127,7 +127,7 @@ describe('a candidate for a class', () => {
       reason: 'it is not in the rack file',
       isStranger: true,
     });
-    const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     expect(intent(talosless(9), spec)).toMatchObject({ kind: 'hold' });
     expect(intent(stranger(9, 256), spec)).toMatchObject({
       kind: 'hold',
@@ -138,8 +138,8 @@ describe('a candidate for a class', () => {
   it('delays selection while it is booting Talos and not yet inspected', () => {
     const booted = { ...talosless(3), boot: { firmware: 'uefi-http', offered: 'http://10.0.0.2/talos-amd64.efi' } };
     const [one, two] = [stranger(1, 256), stranger(2, 256)];
-    expect(chooseMachines(specWith(), rackOf(one, two), now).waiting.size).toBe(0);
-    const { spec, waiting } = chooseMachines(specWith(), rackOf(one, two, booted), now);
+    expect(selectClassMachines(specWith(), rackOf(one, two), now).waiting.size).toBe(0);
+    const { spec, waiting } = selectClassMachines(specWith(), rackOf(one, two, booted), now);
     expect(spec.machines).toEqual(specWith().machines);
     expect(waiting.get('big')).toMatch(/^2 machines match, and 1 more may/);
   });
@@ -151,7 +151,8 @@ describe('a candidate for a class', () => {
       const at = now - hoursAgo * 3_600_000;
       return { ...machine, lastSeen: at, lastReading: { at, observation: talos! } };
     };
-    const reasonWith = (third: Machine) => chooseMachines(specWith(), rackOf(one, two, third), now).waiting.get('big');
+    const reasonWith = (third: Machine) =>
+      selectClassMachines(specWith(), rackOf(one, two, third), now).waiting.get('big');
     expect(reasonWith(silent(1))).toMatch(/^2 machines match, as did 52:54:00:00:10:03 within the last day/);
     expect(reasonWith(silent(25))).toBeUndefined();
     expect(reasonWith(silent(1, 64))).toBeUndefined();
@@ -159,7 +160,7 @@ describe('a candidate for a class', () => {
   });
 
   it('boots from disk once it is selected and installed', () => {
-    const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     const rack = rackOf(stranger(1));
     expect(bootIntent(stranger(1), { spec, rack, isInstalled: () => true })).toEqual({
       kind: 'local-disk',
@@ -168,38 +169,40 @@ describe('a candidate for a class', () => {
   });
 });
 
-describe('recallMachines', () => {
+describe('restoreClassMachines', () => {
   const entriesOf = (spec: RackSpec) =>
     [{ record: { type: 'plan.approved', settings: settingsOf(spec) } }] as unknown as readonly JournalEntry[];
   const memoryOf = (entries: readonly JournalEntry[]) =>
     rackMemory({ entries, pastOf: () => ({ uncertain: false, confirmed: false }), append: async () => undefined });
 
   it('restores the machines of an approved plan even if they are unreachable', () => {
-    const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
-    const recalled = recallMachines(specWith(), memoryOf(entriesOf(spec)), { withRemoved: false });
+    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const recalled = restoreClassMachines(specWith(), memoryOf(entriesOf(spec)), { withRemoved: false });
     expect(recalled.machines).toEqual(spec.machines);
     expect(settingsOf(recalled)).toEqual(settingsOf(spec));
-    expect(chooseMachines(recalled, rackOf(stranger(5, 999)), now).spec).toBe(recalled);
+    expect(selectClassMachines(recalled, rackOf(stranger(5, 999)), now).spec).toBe(recalled);
   });
 
   it('gives the slot of a removed machine to another one until it is released', () => {
-    const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
     const removed = { record: { type: 'machine.removed', machine: 'big-1', macs: [mac(1)] } };
     const entries = [...entriesOf(spec), removed] as ReturnType<typeof entriesOf>;
-    const recalled = recallMachines(specWith(), memoryOf(entries), { withRemoved: false });
+    const recalled = restoreClassMachines(specWith(), memoryOf(entries), { withRemoved: false });
     expect(chosenOf(recalled)).toEqual([['big-2', mac(2), '10.0.0.51']]);
-    const replaced = chooseMachines(recalled, rackOf(stranger(2, 256), stranger(3, 256)), now).spec;
+    const replaced = selectClassMachines(recalled, rackOf(stranger(2, 256), stranger(3, 256)), now).spec;
     expect(chosenOf(replaced)).toContainEqual(['big-1', mac(3), '10.0.0.50']);
     // From then on the name belongs to another machine.
     const since = [...entries, ...entriesOf(replaced)];
-    expect(chosenOf(recallMachines(specWith(), memoryOf(since), { withRemoved: false }))).toHaveLength(2);
+    expect(chosenOf(restoreClassMachines(specWith(), memoryOf(since), { withRemoved: false }))).toHaveLength(2);
     // An interrupted removal resumes.
-    expect(recallMachines(specWith(), memoryOf(entries), { withRemoved: true }).machines).toEqual(spec.machines);
+    expect(restoreClassMachines(specWith(), memoryOf(entries), { withRemoved: true }).machines).toEqual(spec.machines);
   });
 
   it('restores nothing for a deleted class or from a journal without a plan', () => {
-    const { spec } = chooseMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
-    expect(recallMachines(exampleSpec(), memoryOf(entriesOf(spec)), { withRemoved: false }).machines).toHaveLength(2);
-    expect(recallMachines(specWith(), memoryOf([]), { withRemoved: false })).toEqual(specWith());
+    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    expect(
+      restoreClassMachines(exampleSpec(), memoryOf(entriesOf(spec)), { withRemoved: false }).machines,
+    ).toHaveLength(2);
+    expect(restoreClassMachines(specWith(), memoryOf([]), { withRemoved: false })).toEqual(specWith());
   });
 });

@@ -6,12 +6,12 @@ import { resolveMachineClass } from '../../../core/rack-spec/resolve-classes.ts'
 import { parseIpv4, renderIpv4 } from '../../../core/values/ipv4.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { plural } from '../../../core/values/plural.ts';
-import { type ChoosingClass, choosingClasses } from '../../file/classes/choosing-classes.ts';
-import { classOfMachine } from '../../file/classes/class-of-machine.ts';
+import { type SelectorClass, selectorClasses } from '../../file/classes/choosing-classes.ts';
+import { matchClass } from '../../file/classes/class-of-machine.ts';
 import { describeConflict } from '../describe-conflict.ts';
-import { isConcerned } from './resolve-machines.ts';
+import { isReservedBy } from './resolve-machines.ts';
 
-export interface Choice {
+export interface ClassSelection {
   /** The spec with the newly selected machines. A class gets all its machines at once or none. */
   readonly spec: RackSpec;
   /** Keyed by class: why it is not filled yet. */
@@ -26,76 +26,76 @@ const expectedFor: Millis = minutes(24 * 60);
  * required number match. It waits if more match, or if another still might: one that is booting, or one that was seen
  * within a day and is unreachable. The result is deterministic. `now` is in epoch milliseconds.
  */
-export function chooseMachines(spec: RackSpec, rack: Rack, now: number): Choice {
+export function selectClassMachines(spec: RackSpec, rack: Rack, now: number): ClassSelection {
   const waiting = new Map<string, string>();
-  const open = choosingClasses(spec).filter((one) => one.open > 0);
+  const open = selectorClasses(spec).filter((one) => one.open > 0);
   if (open.length === 0) return { spec, waiting };
   const free = [...rack.machines.values()]
     .filter((machine) => describeConflict(machine) === undefined)
-    .filter((machine) => !spec.machines.some((entry) => isConcerned(entry, machine)));
-  const strangers = free.filter(({ talos }) => talos?.mode === 'maintenance');
+    .filter((machine) => !spec.machines.some((entry) => isReservedBy(entry, machine)));
+  const unlisted = free.filter(({ talos }) => talos?.mode === 'maintenance');
   // Offered Talos, but not inspected yet.
-  const unread = free.filter(({ talos, boot }) => talos === undefined && boot?.offered !== undefined);
-  const silent = free.flatMap((machine) => {
+  const uninspected = free.filter(({ talos, boot }) => talos === undefined && boot?.offered !== undefined);
+  const unreachable = free.flatMap((machine) => {
     const { talos, boot, lastReading, lastSeen = lastReading?.at } = machine;
     if (talos !== undefined || boot?.offered !== undefined || lastReading?.observation.mode !== 'maintenance')
       return [];
     if (lastSeen === undefined || now - lastSeen > expectedFor) return [];
-    return [{ machine, verdict: classOfMachine({ ...machine, talos: lastReading.observation }, spec) }];
+    return [{ machine, verdict: matchClass({ ...machine, talos: lastReading.observation }, spec) }];
   });
-  const verdicts = strangers.map((machine) => ({ machine, verdict: classOfMachine(machine, spec) }));
+  const verdicts = unlisted.map((machine) => ({ machine, verdict: matchClass(machine, spec) }));
   let machines = spec.machines;
   for (const one of open) {
-    const fitting = verdicts.flatMap(({ machine, verdict }) =>
+    const matching = verdicts.flatMap(({ machine, verdict }) =>
       verdict.kind === 'one' && verdict.name === one.name ? [machine] : [],
     );
     const undecided = verdicts.flatMap(({ machine, verdict }) =>
       verdict.kind === 'unknown' && verdict.name === one.name ? [machine] : [],
     );
-    const doubtful = [...undecided, ...unread];
-    const expected = silent.flatMap(({ machine, verdict }) =>
+    const doubtful = [...undecided, ...uninspected];
+    const expected = unreachable.flatMap(({ machine, verdict }) =>
       (verdict.kind === 'one' || verdict.kind === 'unknown') && verdict.name === one.name ? [machine] : [],
     );
-    const isClear = fitting.length === one.open && doubtful.length === 0 && expected.length === 0;
-    const entries = isClear ? entriesOf(one, fitting, machines, spec) : undefined;
-    if (entries === undefined) waiting.set(one.name, waitingFor(one, fitting, doubtful, expected));
+    const isClear = matching.length === one.open && doubtful.length === 0 && expected.length === 0;
+    const entries = isClear ? entriesOf(one, matching, machines, spec) : undefined;
+    if (entries === undefined) waiting.set(one.name, waitingFor(one, matching, doubtful, expected));
     else machines = [...machines, ...entries];
   }
   return { spec: { ...spec, machines }, waiting };
 }
 
 function waitingFor(
-  { open, of }: ChoosingClass,
-  fitting: readonly Machine[],
+  { open, of }: SelectorClass,
+  matching: readonly Machine[],
   doubtful: readonly Machine[],
   expected: readonly Machine[],
 ): string {
   const namesOf = (some: readonly Machine[]) => some.map(({ macs }) => macs[0] ?? '').join(', ');
-  const seen = namesOf(fitting);
-  if (fitting.length > open) {
-    return `${fitting.length} machines match, but the class needs ${open}: narrow the selector or disconnect machines (${seen})`;
+  const seen = namesOf(matching);
+  if (matching.length > open) {
+    return `${matching.length} machines match, but the class needs ${open}: narrow the selector or disconnect machines (${seen})`;
   }
-  if (fitting.length === open && doubtful.length > 0) {
+  if (matching.length === open && doubtful.length > 0) {
     return `${plural(open, 'machine matches', 'machines match')}, and ${doubtful.length} more may match once fully inspected (${namesOf(doubtful)})`;
   }
-  if (fitting.length === open && expected.length > 0) {
+  if (matching.length === open && expected.length > 0) {
     return `${plural(open, 'machine matches', 'machines match')}, as did ${namesOf(expected)} within the last day (now unreachable): power it on, or exclude it with the selector`;
   }
-  if (fitting.length === open) return `a matching machine has no address in network.subnet yet (${seen})`;
-  return `found ${(of.count ?? 0) - open + fitting.length} of ${plural(of.count ?? 0, 'machine')}`;
+  if (matching.length === open) return `a matching machine has no address in network.subnet yet (${seen})`;
+  return `found ${(of.count ?? 0) - open + matching.length} of ${plural(of.count ?? 0, 'machine')}`;
 }
 
 /** Returns `undefined` if a machine cannot be identified or has no address yet. */
 function entriesOf(
-  { name, of }: ChoosingClass,
-  fitting: readonly Machine[],
+  { name, of }: SelectorClass,
+  matching: readonly Machine[],
   machines: readonly MachineSpec[],
   spec: RackSpec,
 ): MachineSpec[] | undefined {
   const names = new Set(machines.map((machine) => machine.name));
   const taken = new Set([spec.network.vip, spec.network.gateway, ...machines.map(({ address }) => address)]);
   const entries: MachineSpec[] = [];
-  const identified = fitting
+  const identified = matching
     .map(({ talos, macs, address }) => ({
       mac: (talos === undefined ? macs : identityMacs(talos)).toSorted()[0],
       address,

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { macOfBytes } from '../../../core/values/mac-address.ts';
-import { entriesNear } from './entries-near.ts';
-import { isMeant } from './resolve-machines.ts';
+import { candidateEntries } from './entries-near.ts';
+import { matchesEntry } from './resolve-machines.ts';
 
 const mac = fc.nat(5).map((last) => macOfBytes(Uint8Array.of(0x52, 0x54, 0, 0, 0, last)));
 /** Few enough to collide, each in both byte orders. */
@@ -26,8 +26,10 @@ it('returns every matching entry, in order', () => {
     fc.property(fc.array(entry), machine, (entries, { uuid: own, ...told }) => {
       const identity = { ...told, ...(own === undefined ? {} : { uuid: own }) };
       const uuids = own === undefined ? told.claimed : [own, ...told.claimed];
-      const near = entriesNear({ macs: told.macs, uuids }, entries);
-      expect(near.filter((one) => isMeant(one, identity))).toEqual(entries.filter((one) => isMeant(one, identity)));
+      const near = candidateEntries({ macs: told.macs, uuids }, entries);
+      expect(near.filter((one) => matchesEntry(one, identity))).toEqual(
+        entries.filter((one) => matchesEntry(one, identity)),
+      );
     }),
   );
 });

@@ -11,7 +11,7 @@ const indexes = new WeakMap<readonly MachineSpec[], Index>();
  * The only entries that can match a machine with one of these MAC addresses or UUIDs, in rack file order. The lookup
  * time does not depend on the size of the rack.
  */
-export function entriesNear(
+export function candidateEntries(
   { macs, uuids }: { readonly macs: readonly string[]; readonly uuids: readonly string[] },
   machines: readonly MachineSpec[],
 ): readonly MachineSpec[] {

@@ -2,11 +2,11 @@ import { type Fault, faultFrom } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Rack } from '../../../core/machines/rack.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { machineHeld, noAnswer } from '../machine-faults.ts';
-import { isMeant, resolveMachine } from './resolve-machines.ts';
+import { machineHeld, machineUnreachable } from '../machine-faults.ts';
+import { matchesEntry, resolveMachine } from './resolve-machines.ts';
 
 /** Inspects the machine at an address. */
-export type Look = (address: string, signal: AbortSignal) => Promise<TalosObservation>;
+export type InspectAddress = (address: string, signal: AbortSignal) => Promise<TalosObservation>;
 /** Inspects the machine of an entry. Faults: `installer/no-answer`, `installer/machine-held`. */
 export type FindMachine = (entry: MachineSpec, signal: AbortSignal) => Promise<TalosObservation>;
 
@@ -14,7 +14,15 @@ export type FindMachine = (entry: MachineSpec, signal: AbortSignal) => Promise<T
  * Queries a machine at its last known and its configured address in parallel. Accepts only a response with the
  * machine's identity, because another machine may hold the address.
  */
-export function machineFinder({ spec, rack, look }: { spec: RackSpec; rack: () => Rack; look: Look }): FindMachine {
+export function machineFinder({
+  spec,
+  rack,
+  look,
+}: {
+  spec: RackSpec;
+  rack: () => Rack;
+  look: InspectAddress;
+}): FindMachine {
   return async (entry, signal) => {
     const seen = resolveMachine(entry, spec, rack());
     if (seen.kind === 'held') throw machineHeld({ name: entry.name, reason: seen.reason });
@@ -32,15 +40,18 @@ export function machineFinder({ spec, rack, look }: { spec: RackSpec; rack: () =
         throw fault;
       });
       const macs = observation.links.filter((link) => link.isPhysical).map((link) => link.mac);
-      if (!isMeant(entry, { macs, ...(observation.uuid === undefined ? {} : { uuid: observation.uuid }) })) {
+      if (!matchesEntry(entry, { macs, ...(observation.uuid === undefined ? {} : { uuid: observation.uuid }) })) {
         reasons.push(`a different machine (${macs.join(' ')}) responds at ${address}`);
-        throw noAnswer({ name: entry.name, silent, reasons });
+        throw machineUnreachable({ name: entry.name, silent, reasons });
       }
       return observation;
     });
     const first = await Promise.any(answers).catch((thrown: unknown) => {
       if (bugs[0] !== undefined) throw bugs[0];
-      throw noAnswer({ name: entry.name, silent: silent.toSorted(), reasons: reasons.toSorted() }, { cause: thrown });
+      throw machineUnreachable(
+        { name: entry.name, silent: silent.toSorted(), reasons: reasons.toSorted() },
+        { cause: thrown },
+      );
     });
     // The reads may have revealed two responders, or that the other one is authenticated by the cluster PKI.
     const now = resolveMachine(entry, spec, rack());

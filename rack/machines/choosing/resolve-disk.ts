@@ -1,5 +1,5 @@
 import type { Disk } from '../../../core/machines/machine.ts';
-import type { DiskSelector, DiskWish } from '../../../core/rack-spec/rack-spec.ts';
+import type { DiskMatch, DiskSelector } from '../../../core/rack-spec/rack-spec.ts';
 
 export type DiskResolution =
   | { readonly kind: 'one'; readonly disk: Disk; readonly id: DiskId }
@@ -22,21 +22,21 @@ export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): Dis
   const { except = [] } = selector;
   // Talos lists a disk before its symlinks, so a disk with an unknown slot may be in any slot.
   const isForStorage = (disk: Disk) =>
-    except.some((wish) => fits(disk.slot === undefined ? { ...wish, slot: undefined } : wish, disk));
-  const fitting = candidates.filter((disk) => fits(selector, disk) && !isForStorage(disk));
-  const [disk] = fitting;
+    except.some((wish) => matchesDisk(disk.slot === undefined ? { ...wish, slot: undefined } : wish, disk));
+  const matching = candidates.filter((disk) => matchesDisk(selector, disk) && !isForStorage(disk));
+  const [disk] = matching;
   if (disk === undefined) return { kind: 'none', disks: candidates };
-  if (fitting.length > 1) return { kind: 'several', disks: fitting };
+  if (matching.length > 1) return { kind: 'several', disks: matching };
   const id = idOf(disk, disks);
   return id === undefined ? { kind: 'nameless', disk } : { kind: 'one', disk, id };
 }
 
 /** The disks that currently match the storage selectors. An install never writes to them. */
-export const storageDisks = (wishes: readonly DiskWish[], disks: readonly Disk[]): readonly Disk[] =>
-  disks.filter((disk) => wishes.some((wish) => fits(wish, disk)));
+export const storageDisks = (wishes: readonly DiskMatch[], disks: readonly Disk[]): readonly Disk[] =>
+  disks.filter((disk) => wishes.some((wish) => matchesDisk(wish, disk)));
 
 /** The selector key that uniquely identifies this disk within its machine; `undefined` if there is none. */
-export function tellingKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'wwid' | undefined {
+export function uniqueDiskKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'wwid' | undefined {
   const others = disks.filter((other) => other.name !== disk.name);
   return (['serial', 'wwid'] as const).find(
     (key) => disk[key] !== undefined && others.every((other) => other[key] !== disk[key]),
@@ -45,11 +45,11 @@ export function tellingKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'wwid
 
 /** The id of a disk within its machine; `undefined` if it has no unique serial or WWID. */
 export function idOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
-  const key = tellingKey(disk, disks);
+  const key = uniqueDiskKey(disk, disks);
   return key === undefined ? undefined : (`${key} ${String(disk[key])}` as DiskId);
 }
 
-function fits(selector: DiskWish, disk: Disk): boolean {
+function matchesDisk(selector: DiskMatch, disk: Disk): boolean {
   const { serial, wwid, slot, model, transport, minSizeGB, maxSizeGB } = selector;
   return (
     (serial === undefined || disk.serial === serial) &&

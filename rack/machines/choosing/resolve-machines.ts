@@ -1,11 +1,11 @@
 import type { Machine } from '../../../core/machines/machine.ts';
-import { latestOf, machinesJoined, machinesWithUuid, type Rack } from '../../../core/machines/rack.ts';
+import { connectedMachines, latestFactTime, machinesWithUuid, type Rack } from '../../../core/machines/rack.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
-import { reasonOfClasses } from '../../file/classes/class-of-machine.ts';
+import { explainUnassigned } from '../../file/classes/class-of-machine.ts';
 import { describeConflict } from '../describe-conflict.ts';
-import { entriesNear } from './entries-near.ts';
+import { candidateEntries } from './entries-near.ts';
 
 export type Resolution =
   | { readonly kind: 'absent' }
@@ -21,12 +21,12 @@ export type Identity = Pick<Machine, 'macs' | 'uuid' | 'claimed' | 'talos'>;
  * MAC address, the UUID alone decides. While the machine is unreachable, any UUID reported with its MAC addresses
  * counts as its own, so that one spoofed packet cannot cause a mismatch.
  */
-export function isMeant(entry: MachineSpec, { macs, uuid, claimed = [], talos }: Identity): boolean {
-  const told = [uuid, ...(talos === undefined ? claimed : [])].filter((one) => one !== undefined);
+export function matchesEntry(entry: MachineSpec, { macs, uuid, claimed = [], talos }: Identity): boolean {
+  const reported = [uuid, ...(talos === undefined ? claimed : [])].filter((one) => one !== undefined);
   const { uuid: wanted } = entry;
-  const isSame = wanted !== undefined && told.some((one) => isSameUuid(wanted, one));
+  const isSame = wanted !== undefined && reported.some((one) => isSameUuid(wanted, one));
   if (entry.mac === undefined) return isSame;
-  return macs.includes(entry.mac) && (isSame || wanted === undefined || told.length === 0);
+  return macs.includes(entry.mac) && (isSame || wanted === undefined || reported.length === 0);
 }
 
 /**
@@ -36,29 +36,29 @@ export function isMeant(entry: MachineSpec, { macs, uuid, claimed = [], talos }:
 export function entriesOf(machine: Identity, { machines }: Pick<RackSpec, 'machines'>): readonly MachineSpec[] {
   const { macs, uuid, claimed = [] } = machine;
   const uuids = uuid === undefined ? claimed : [uuid, ...claimed];
-  const all = entriesNear({ macs, uuids }, machines).filter((one) => isMeant(one, machine));
-  const byCard = all.filter(({ mac }) => mac !== undefined);
-  return machine.talos === undefined && byCard.length > 0 ? byCard : all;
+  const all = candidateEntries({ macs, uuids }, machines).filter((one) => matchesEntry(one, machine));
+  const byMac = all.filter(({ mac }) => mac !== undefined);
+  return machine.talos === undefined && byMac.length > 0 ? byMac : all;
 }
 
 /** Whether an entry reserves a machine: it matches, or it has the entry's MAC address with a conflicting UUID. */
-export const isConcerned = (entry: MachineSpec, machine: Identity): boolean =>
-  isMeant(entry, machine) || (entry.mac !== undefined && machine.macs.includes(entry.mac));
+export const isReservedBy = (entry: MachineSpec, machine: Identity): boolean =>
+  matchesEntry(entry, machine) || (entry.mac !== undefined && machine.macs.includes(entry.mac));
 
 /**
  * The machines that match an entry with no other entry taking precedence. Uses indexes, so the rack size does not
  * matter.
  */
-function machinesMeant(entry: MachineSpec, spec: RackSpec, rack: Rack): readonly Machine[] {
+function matchingMachines(entry: MachineSpec, spec: RackSpec, rack: Rack): readonly Machine[] {
   const { mac, uuid } = entry;
-  const near = mac === undefined ? machinesWithUuid(rack, uuid ?? '') : machinesJoined(rack, [mac]);
-  return near.filter((one) => isMeant(entry, one) && entriesOf(one, spec).includes(entry));
+  const near = mac === undefined ? machinesWithUuid(rack, uuid ?? '') : connectedMachines(rack, [mac]);
+  return near.filter((one) => matchesEntry(entry, one) && entriesOf(one, spec).includes(entry));
 }
 
 /** Resolves an entry to its machine. `found` requires a one-to-one match. */
 export function resolveMachine(entry: MachineSpec, spec: RackSpec, rack: Rack): Resolution {
-  const meant = machinesMeant(entry, spec, rack);
-  const machine = meant.find(({ lastReading }) => lastReading !== undefined) ?? meant[0];
+  const matching = matchingMachines(entry, spec, rack);
+  const machine = matching.find(({ lastReading }) => lastReading !== undefined) ?? matching[0];
   if (machine === undefined) return { kind: 'absent' };
   const reason = reasonToHold(machine, spec, rack);
   return reason === undefined ? { kind: 'found', machine } : { kind: 'held', reason };
@@ -71,12 +71,12 @@ export function reasonToHold(machine: Machine, spec: RackSpec, rack: Rack): stri
   const [entry, ...more] = entriesOf(machine, spec);
   if (entry === undefined) {
     const near = spec.machines.find((one) => one.mac !== undefined && machine.macs.includes(one.mac));
-    if (near === undefined) return reasonOfClasses(machine, spec);
+    if (near === undefined) return explainUnassigned(machine, spec);
     return `it has the MAC address of ${near.name}, but its UUID is ${String(machine.uuid)}, not ${String(near.uuid)}`;
   }
   if (more.length > 0)
     return `it matches the rack file entries ${[entry, ...more].map((one) => one.name).join(' and ')}`;
-  const others = machinesMeant(entry, spec, rack).filter(
+  const others = matchingMachines(entry, spec, rack).filter(
     (one) => one.id !== machine.id && (one.lastReading !== undefined || mayBeBooting(one, machine, rack)),
   );
   if (others.length === 0) return undefined;
@@ -96,4 +96,5 @@ const mayBeBooting = (
   { firstSeen = 0, lastSeen = 0 }: Machine,
   { talos, readSince = 0 }: Machine,
   rack: Rack,
-): boolean => talos !== undefined && firstSeen < readSince && latestOf(rack) - Math.min(lastSeen, readSince) < bootTime;
+): boolean =>
+  talos !== undefined && firstSeen < readSince && latestFactTime(rack) - Math.min(lastSeen, readSince) < bootTime;

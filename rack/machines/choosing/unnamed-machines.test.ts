@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import { macOfBytes } from '../../../core/values/mac-address.ts';
-import { UnnamedMachines } from './unnamed-machines.ts';
+import { UnlistedMachines } from './unnamed-machines.ts';
 
 const mac = (number: number) => macOfBytes(Uint8Array.of(2, 0, 0, 0, number >> 8, number));
 const says = (characters: number) => ({
@@ -11,15 +11,15 @@ const says = (characters: number) => ({
   uuid: 'x'.repeat(characters),
 });
 
-describe('UnnamedMachines', () => {
+describe('UnlistedMachines', () => {
   it('evicts the least recently seen machine when there are too many', () => {
-    const unnamed = new UnnamedMachines();
+    const unnamed = new UnlistedMachines();
     for (let number = 0; number < 1024; number += 1) expect(unnamed.meet(mac(number), undefined)).toEqual([]);
     expect([unnamed.meet(mac(0), undefined), unnamed.meet(mac(2000), undefined)]).toEqual([[], [mac(1)]]);
   });
 
   it('evicts machines whose observations exceed the size limit, however few they are', () => {
-    const unnamed = new UnnamedMachines();
+    const unnamed = new UnlistedMachines();
     const long = says(2 * 1024 * 1024);
     for (let number = 0; number < 31; number += 1) expect(unnamed.meet(mac(number), { ...long })).toEqual([]);
     expect(unnamed.meet(mac(31), long)).toEqual([mac(0)]);

@@ -5,7 +5,7 @@ import type { MacAddress } from '../../../core/values/mac-address.ts';
  * Limits on machines only seen, machines inspected, and the total size of observations. A large data hall needs a tenth
  * of that size.
  */
-const most = { heard: 1024, read: 4096, characters: 64 * 1024 * 1024 };
+const limits = { heard: 1024, read: 4096, characters: 64 * 1024 * 1024 };
 
 /** Caches the approximate size of each observation, because a machine is seen far more often than it is inspected. */
 const sizes = new WeakMap<TalosObservation, number>();
@@ -13,7 +13,7 @@ const sizes = new WeakMap<TalosObservation, number>();
 /**
  * An LRU of machines that the rack file does not list. They and their data can be spoofed, so memory use is bounded.
  */
-export class UnnamedMachines {
+export class UnlistedMachines {
   readonly #heard = new Set<MacAddress>();
   readonly #read = new Map<MacAddress, number>();
   #characters = 0;
@@ -34,8 +34,8 @@ export class UnnamedMachines {
       this.leave(oldest);
       forgotten.push(oldest);
     };
-    if (this.#heard.size > most.heard) forget(this.#heard);
-    while (this.#read.size > most.read || this.#characters > most.characters) forget(this.#read.keys());
+    if (this.#heard.size > limits.heard) forget(this.#heard);
+    while (this.#read.size > limits.read || this.#characters > limits.characters) forget(this.#read.keys());
     return forgotten;
   }
 

@@ -1,2 +1,2 @@
 /** Path of the inventory in a state directory. */
-export const inventoryIn = (stateDirectory: string): string => `${stateDirectory}/inventory.jsonl`;
+export const inventoryPath = (stateDirectory: string): string => `${stateDirectory}/inventory.jsonl`;

@@ -9,12 +9,12 @@ export const keyOf = ({ macs, uuid = '' }: Pick<KnownMachine, 'macs' | 'uuid'>) 
 /**
  * Retains all addresses of an unconfigured machine. A run that lost one of two rival responders would trust the other.
  */
-const keptAddresses = ({ addresses, lastReading }: KnownMachine): KnownMachine['addresses'] =>
+const storedAddresses = ({ addresses, lastReading }: KnownMachine): KnownMachine['addresses'] =>
   lastReading?.observation.mode === 'configured' ? undefined : addresses;
 
-export function renderKnown(machine: KnownMachine): string {
+export function renderInventoryLine(machine: KnownMachine): string {
   const { macs, uuid, address, boot, lastReading, firstSeen, lastSeen } = machine;
-  const addresses = keptAddresses(machine);
+  const addresses = storedAddresses(machine);
   return JSON.stringify(
     { macs, uuid, address, addresses, boot, lastReading, firstSeen, lastSeen },
     (_, value: unknown) => (typeof value === 'bigint' ? value.toString() : value),
@@ -57,29 +57,29 @@ const knownMachine = z.object({
 });
 
 /** Parses an inventory file, skipping corrupt lines. */
-export function readKnown(text: string): readonly KnownMachine[] {
+export function parseInventory(text: string): readonly KnownMachine[] {
   const machines = new Map<string, KnownMachine>();
   for (const line of text.split('\n')) {
-    const said = parseLine(line);
-    if (said === undefined) continue;
-    if ('gone' in said) machines.delete(said.gone);
-    else machines.set(keyOf(said), said);
+    const parsedLine = parseLine(line);
+    if (parsedLine === undefined) continue;
+    if ('gone' in parsedLine) machines.delete(parsedLine.gone);
+    else machines.set(keyOf(parsedLine), parsedLine);
   }
   return [...machines.values()];
 }
 
 /** A tombstone for a key whose machine was evicted or merged into another. */
-export const renderGone = (key: string): string => JSON.stringify({ gone: key });
+export const renderTombstone = (key: string): string => JSON.stringify({ gone: key });
 
-const goneMachine = z.object({ gone: z.string() });
+const tombstone = z.object({ gone: z.string() });
 
-function parseLine(line: string): KnownMachine | z.infer<typeof goneMachine> | undefined {
+function parseLine(line: string): KnownMachine | z.infer<typeof tombstone> | undefined {
   if (line === '') return undefined;
   try {
-    const told: unknown = JSON.parse(line);
-    const gone = goneMachine.safeParse(told);
+    const json: unknown = JSON.parse(line);
+    const gone = tombstone.safeParse(json);
     if (gone.success) return gone.data;
-    const { lastReading, ...rest } = knownMachine.parse(told);
+    const { lastReading, ...rest } = knownMachine.parse(json);
     const reading = lastReading && {
       at: lastReading.at,
       observation: lastReading.observation as unknown as TalosObservation,

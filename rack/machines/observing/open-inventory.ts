@@ -2,7 +2,7 @@ import type { Machine } from '../../../core/machines/machine.ts';
 import type { Fact, KnownMachine } from '../../../core/machines/rack.ts';
 import type { Files } from '../../../core/ports.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
-import { keyOf, readKnown, renderGone, renderKnown } from './known-lines.ts';
+import { keyOf, parseInventory, renderInventoryLine, renderTombstone } from './known-lines.ts';
 
 /**
  * Machine facts persisted between runs: MAC addresses, last address and last observation. A machine in maintenance mode
@@ -26,12 +26,16 @@ export async function openInventory(
   path: string,
   files: Pick<Files, 'readText' | 'writeAtomically' | 'appendDurably'>,
 ): Promise<Inventory> {
-  const known = readKnown((await files.readText(path)) ?? '');
+  const known = parseInventory((await files.readText(path)) ?? '');
   const machines = new Map<string, { readonly macs: ReadonlySet<MacAddress>; readonly news: string; line(): string }>();
   const owners = new Map<MacAddress, Set<string>>();
   const put = (key: string, machine: KnownMachine) => {
     drop(key);
-    machines.set(key, { macs: new Set(machine.macs), news: newsOf(machine), line: () => renderKnown(machine) });
+    machines.set(key, {
+      macs: new Set(machine.macs),
+      news: significantFields(machine),
+      line: () => renderInventoryLine(machine),
+    });
     for (const mac of machine.macs) owners.set(mac, (owners.get(mac) ?? new Set()).add(key));
   };
   const drop = (key: string) => {
@@ -41,41 +45,41 @@ export async function openInventory(
   for (const machine of known) put(keyOf(machine), machine);
 
   /** Keys whose line in the file is out of date. */
-  const fresh = new Set<string>();
+  const dirty = new Set<string>();
   /** Lines appended since the last rewrite. */
   let appended = 0;
   /** The next write rewrites the whole file, because its state is unknown or stale lines are to be dropped. */
-  let isWhole = true;
-  let isWanted = false;
+  let needsRewrite = true;
+  let isWritePending = false;
   let writing: Promise<void> | undefined;
   let failure: { readonly reason: unknown } | undefined;
   const write = async () => {
-    while (isWanted) {
-      isWanted = false;
-      const changed = [...fresh];
-      fresh.clear();
-      if (isWhole || appended + changed.length > machines.size + mostOld) {
-        isWhole = false;
+    while (isWritePending) {
+      isWritePending = false;
+      const changed = [...dirty];
+      dirty.clear();
+      if (needsRewrite || appended + changed.length > machines.size + maxStaleLines) {
+        needsRewrite = false;
         appended = 0;
         const lines = [...machines.values()].map((machine) => `${machine.line()}\n`);
         await files.writeAtomically(path, lines.join(''), 0o600);
       } else {
         appended += changed.length;
-        const lines = changed.map((key) => machines.get(key)?.line() ?? renderGone(key));
+        const lines = changed.map((key) => machines.get(key)?.line() ?? renderTombstone(key));
         await files.appendDurably(path, lines.map((line) => `${line}\n`).join(''));
       }
     }
   };
   /** Runs one write at a time. Updates that arrive meanwhile go into the next. */
   const start = () => {
-    isWanted = true;
+    isWritePending = true;
     writing ??= write()
       .then(() => {
         failure = undefined;
       })
       .catch((reason: unknown) => {
         failure = { reason };
-        isWhole = true;
+        needsRewrite = true;
       })
       .finally(() => {
         writing = undefined;
@@ -92,22 +96,22 @@ export async function openInventory(
         const isPart = [...(machines.get(other)?.macs ?? [])].every((mac) => machine.macs.includes(mac));
         if (other === key || !isPart) continue;
         drop(other);
-        fresh.add(other);
+        dirty.add(other);
       }
       put(key, seen);
-      fresh.add(key);
-      if (before?.news !== newsOf(seen)) start();
+      dirty.add(key);
+      if (before?.news !== significantFields(seen)) start();
     },
     forget(machine) {
       const key = keyOf(machine);
       if (!machines.has(key)) return;
       drop(key);
-      fresh.add(key);
+      dirty.add(key);
       start();
     },
     async flush() {
-      if (fresh.size > 0 || appended > 0 || failure !== undefined) {
-        isWhole = true;
+      if (dirty.size > 0 || appended > 0 || failure !== undefined) {
+        needsRewrite = true;
         start();
       }
       await writing;
@@ -117,10 +121,10 @@ export async function openInventory(
 }
 
 /** The number of stale lines that is always tolerated. */
-const mostOld = 20;
+const maxStaleLines = 20;
 
 /** The fields whose change triggers an immediate write. Timestamps and the like wait for the next one. */
-function newsOf({ macs, uuid, address, boot, lastReading }: KnownMachine): string {
+function significantFields({ macs, uuid, address, boot, lastReading }: KnownMachine): string {
   const { mode, stage, bootMark, disks = [] } = lastReading?.observation ?? {};
   const found = disks.map(({ name, signatures }) => [name, ...signatures]);
   return JSON.stringify([macs, uuid, address, boot, mode, stage, bootMark, found]);

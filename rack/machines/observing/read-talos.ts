@@ -1,7 +1,7 @@
 import { Fault } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { seconds } from '../../../core/values/millis.ts';
-import { openReading, probeTalosMode, type TalosKeys, type TalosReading } from '../../../talos/index.ts';
+import { openTalosReader, probeTalosMode, type TalosKeys, type TalosReader } from '../../../talos/index.ts';
 
 /** Inspects the machine at an address. */
 export interface ReadTalos {
@@ -11,23 +11,23 @@ export interface ReadTalos {
 }
 
 /** Connections use memory. Above this number, none is kept to running cluster members, which are rarely read. */
-const mostKept = 128;
+const maxConnections = 128;
 
 /**
  * Inspects machines that are in maintenance mode or configured for this cluster. Facts that are constant within a boot
  * are read once per boot. Connections are reused, because three TLS handshakes cost more than the read itself. If one
  * fails, the machine may have changed mode, so it reconnects immediately.
  */
-export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, open = openReading): ReadTalos {
+export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, open = openTalosReader): ReadTalos {
   const last = new Map<string, TalosObservation>();
-  const kept = new Map<string, TalosReading>();
+  const connections = new Map<string, TalosReader>();
 
-  const drop = (address: string, reading: TalosReading) => {
-    if (kept.get(address) === reading) kept.delete(address);
+  const drop = (address: string, reading: TalosReader) => {
+    if (connections.get(address) === reading) connections.delete(address);
     reading.close();
   };
-  const readKept = async (address: string, signal: AbortSignal): Promise<TalosObservation | undefined> => {
-    const reading = kept.get(address);
+  const readCached = async (address: string, signal: AbortSignal): Promise<TalosObservation | undefined> => {
+    const reading = connections.get(address);
     if (reading === undefined) return undefined;
     try {
       return await reading.read(last.get(address), { signal });
@@ -37,14 +37,14 @@ export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, o
       throw thrown;
     }
   };
-  const readAnew = async (address: string, signal: AbortSignal): Promise<TalosObservation> => {
+  const connectAndRead = async (address: string, signal: AbortSignal): Promise<TalosObservation> => {
     const keys = await secrets.keys();
     const reading = await open({ address, ...(keys === undefined ? {} : { keys }) }, { signal });
     try {
       const observation = await reading.read(last.get(address), { signal });
       const isSettled = observation.mode === 'configured' && observation.stage === 'running';
-      if (kept.has(address) || (isSettled && kept.size >= mostKept)) reading.close();
-      else kept.set(address, reading);
+      if (connections.has(address) || (isSettled && connections.size >= maxConnections)) reading.close();
+      else connections.set(address, reading);
       return observation;
     } catch (thrown) {
       reading.close();
@@ -53,17 +53,17 @@ export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, o
   };
 
   const read = async (address: string, signal: AbortSignal) => {
-    const observation = (await readKept(address, signal)) ?? (await readAnew(address, signal));
+    const observation = (await readCached(address, signal)) ?? (await connectAndRead(address, signal));
     last.set(address, observation);
     return observation;
   };
   return Object.assign(read, {
     close() {
-      for (const [address, reading] of kept) drop(address, reading);
+      for (const [address, reading] of connections) drop(address, reading);
     },
   });
 }
 
 /** Probes whether any Talos API responds at an address. Rejects after a short timeout. */
-export const knockAtTalos = (address: string, signal: AbortSignal): Promise<unknown> =>
+export const probeTalosApi = (address: string, signal: AbortSignal): Promise<unknown> =>
   probeTalosMode({ address }, { signal, deadline: seconds(2) });

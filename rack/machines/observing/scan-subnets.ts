@@ -20,11 +20,11 @@ export interface ScanPorts {
 }
 
 /** A /20. Larger ranges need confirmation. */
-const largest = 4096;
+const confirmAbove = 4096;
 /** A /16, the largest range that can be scanned. */
 const most = 65_536;
 /** The delay between probes and the number in flight, both well below the limits of switches and firewalls. */
-const pause: Millis = millis(5);
+const probeInterval: Millis = millis(5);
 const inFlight = 64;
 
 /**
@@ -39,7 +39,7 @@ export function addressesToScan({ ranges, confirmed }: ScanOptions): readonly st
     const count = 2 ** (32 - subnet.prefixLength);
     if (count > most) throw scanTooLarge({ range, count, most });
     const why = isPrivateSubnet(subnet) ? 'large' : 'public';
-    if ((why === 'public' || count > largest) && !confirmed.includes(range))
+    if ((why === 'public' || count > confirmAbove) && !confirmed.includes(range))
       throw scanUnconfirmed({ range, count, why });
     for (let value = subnet.network; value < subnet.network + count; value += 1) {
       if (isHostOf(subnet, value)) addresses.add(renderIpv4(value));
@@ -49,7 +49,7 @@ export function addressesToScan({ ranges, confirmed }: ScanOptions): readonly st
 }
 
 /** A /22, enough for a rack and its neighbours. */
-const mostNearby = 1024;
+const maxNearby = 1024;
 
 /**
  * The host addresses of the rack's subnet, where machines booted by other means may be in maintenance mode. Empty if
@@ -57,7 +57,7 @@ const mostNearby = 1024;
  */
 export function addressesNearby(subnet: string): readonly string[] {
   const range = parseIpv4Subnet(subnet);
-  const isSmall = range !== undefined && 2 ** (32 - range.prefixLength) <= mostNearby;
+  const isSmall = range !== undefined && 2 ** (32 - range.prefixLength) <= maxNearby;
   return isSmall && isPrivateSubnet(range) ? addressesToScan({ ranges: [subnet], confirmed: [] }) : [];
 }
 
@@ -68,7 +68,7 @@ export function subnetScan(addresses: readonly string[], { clock, knock }: ScanP
     let turn: Promise<void> = Promise.resolve();
     const worker = async () => {
       for (let address = waiting.pop(); address !== undefined && !signal.aborted; address = waiting.pop()) {
-        turn = turn.then(() => clock.sleep(pause, signal));
+        turn = turn.then(() => clock.sleep(probeInterval, signal));
         await turn;
         const answers = await knock(address, signal).then(
           () => true,

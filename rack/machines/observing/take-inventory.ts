@@ -1,6 +1,6 @@
 import { Fault, faultFrom } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
-import { emptyRack, latestOf, observe, type Rack } from '../../../core/machines/rack.ts';
+import { emptyRack, latestFactTime, observe, type Rack } from '../../../core/machines/rack.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { Inventory } from './open-inventory.ts';
 import type { SubnetScan } from './scan-subnets.ts';
@@ -44,11 +44,15 @@ export async function takeInventory(
     looked.add(address);
     try {
       const observation = await read(address, signal);
-      rack = observe(rack, { kind: 'talos', observation, at: Math.max(clock.now().getTime(), latestOf(rack) + 1) });
+      rack = observe(rack, {
+        kind: 'talos',
+        observation,
+        at: Math.max(clock.now().getTime(), latestFactTime(rack) + 1),
+      });
     } catch (thrown) {
       if (!(thrown instanceof Fault)) throw thrown;
-      const isSilent = thrown.code === 'talos/unreachable';
-      if (!isSilent || addresses.includes(address)) unidentified.set(address, faultFrom(thrown).message);
+      const isUnreachable = thrown.code === 'talos/unreachable';
+      if (!isUnreachable || addresses.includes(address)) unidentified.set(address, faultFrom(thrown).message);
     }
   };
   const known = [...rack.machines.values()].flatMap(({ address }) => address ?? []);

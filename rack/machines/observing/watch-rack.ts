@@ -8,12 +8,12 @@ import {
   type TalosObservation,
 } from '../../../core/machines/machine.ts';
 import {
+  affectedMachines,
+  connectedMachines,
   emptyRack,
   type Fact,
   forgetMachines,
-  latestOf,
-  machinesAround,
-  machinesJoined,
+  latestFactTime,
   machinesWithUuid,
   machineWithMac,
   macsOfFact,
@@ -25,12 +25,12 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { type Millis, millis, minutes, seconds } from '../../../core/values/millis.ts';
 import { plural } from '../../../core/values/plural.ts';
-import { choosingClasses } from '../../file/classes/choosing-classes.ts';
-import { mayBeChosen } from '../../file/classes/class-of-machine.ts';
-import type { Look } from '../choosing/find-machine.ts';
-import { namedMachines } from '../choosing/named-machines.ts';
+import { selectorClasses } from '../../file/classes/choosing-classes.ts';
+import { canBeSelectedByClass } from '../../file/classes/class-of-machine.ts';
+import type { InspectAddress } from '../choosing/find-machine.ts';
+import { listedMachineMatcher } from '../choosing/named-machines.ts';
 import { entriesOf, reasonToHold, resolveMachine } from '../choosing/resolve-machines.ts';
-import { UnnamedMachines } from '../choosing/unnamed-machines.ts';
+import { UnlistedMachines } from '../choosing/unnamed-machines.ts';
 import { describeConflict } from '../describe-conflict.ts';
 import { describeHardware } from '../describe-hardware.ts';
 import { addressesOf } from './addresses-of.ts';
@@ -47,9 +47,9 @@ export interface RackWatch {
   /** Why the last read of an address failed; `undefined` if it succeeded or none was attempted. */
   lastFailure(address: string): ReadFailure | undefined;
   /** Whether a read of this address has completed, successfully or not. */
-  hasLooked(address: string): boolean;
+  wasInspected(address: string): boolean;
   /** Inspects one address now and records the result, or the failure, as a fact. */
-  readonly look: Look;
+  readonly look: InspectAddress;
   /** Polls all relevant addresses until the signal aborts. */
   scout(every: Millis, signal: AbortSignal): Promise<void>;
 }
@@ -80,97 +80,97 @@ function withoutBoot(fact: Fact & { readonly kind: 'known' }): Fact {
   return { ...fact, machine };
 }
 
-const betweenSweeps: Millis = seconds(30);
+const scanInterval: Millis = seconds(30);
 
 /**
  * Limit on machines that report an entry's UUID with unlisted MAC addresses. Two are already enough to hold each other.
  */
-const mostAlike = 8;
+const maxSameUuid = 8;
 
 /** How often a scan inspects a machine again that is not in the rack file. */
-const betweenLooksAtStranger: Millis = minutes(5);
+const unlistedPollInterval: Millis = minutes(5);
 
 /**
  * Rate limit for polling: a whole rack at once, but a thousand machines in rounds of 20 s, so that boot requests are
  * still served. A step that waits for one machine polls it more often.
  */
-const looksAtOnce = 20;
-const leastBetweenLooks: Millis = millis(200);
+const pollBatchSize = 20;
+const minPollInterval: Millis = millis(200);
 
 /** Running cluster members are polled rarely, because a step that changes one polls it itself. */
-const betweenLooksAtMember = ({ machines }: RackSpec): Millis => seconds(Math.max(20, machines.length / 5));
+const memberPollInterval = ({ machines }: RackSpec): Millis => seconds(Math.max(20, machines.length / 5));
 
 export function watchRack(options: RackWatchOptions): RackWatch {
   const { spec, clock, emit, read, remember, addresses = [], scan, nearby } = options;
   let rack = emptyRack;
-  const said = new Map<MachineId, string>();
+  const lastEmitted = new Map<MachineId, string>();
   const failures = new Map<string, ReadFailure>();
   const looked = new Set<string>();
   const claimed = new Set<string>();
   /** When an unlisted machine was last inspected, by address. */
-  const strangers = new Map<string, number>();
+  const unlistedReadAt = new Map<string, number>();
   /** The monotonic time until which polling skips an address. */
-  const resting = new Map<string, number>();
-  const unnamed = new UnnamedMachines();
-  const isNamed = namedMachines(spec);
+  const skipUntil = new Map<string, number>();
+  const unnamed = new UnlistedMachines();
+  const isNamed = listedMachineMatcher(spec);
 
   /** Filters out unrelated hosts that only requested a DHCP lease. */
-  const concernsUs = (machine: Machine) =>
+  const isRelevant = (machine: Machine) =>
     machine.boot !== undefined || machine.talos !== undefined || entriesOf(machine, spec).length > 0;
 
-  const hasNoNames = spec.machines.length === 0 && choosingClasses(spec).length === 0;
+  const hasNoNames = spec.machines.length === 0 && selectorClasses(spec).length === 0;
 
   /** Whether the machine could join this rack. Any other is held and not inspected. */
-  const isWelcome = (machine: Machine) =>
+  const mayJoin = (machine: Machine) =>
     hasNoNames ||
     options.isOpenToAll === true ||
     [machine.uuid, ...(machine.claimed ?? [])].some((uuid) => isNamed({ macs: machine.macs, uuid })) ||
-    mayBeChosen(machine, spec);
+    canBeSelectedByClass(machine, spec);
 
-  const alikeTo = ({ uuid }: Machine) =>
+  const withSameUuid = ({ uuid }: Machine) =>
     uuid === undefined ? [] : machinesWithUuid(rack, uuid).filter(({ macs }) => !isNamed({ macs }));
 
   /** Evicts excess machines with the same UUID, which any host can replay. Inspected machines are evicted last. */
-  const forgetAlike = (machine: Machine) => {
-    const alike = alikeTo(machine);
-    if (alike.length <= mostAlike) return;
+  const evictSameUuid = (machine: Machine) => {
+    const alike = withSameUuid(machine);
+    if (alike.length <= maxSameUuid) return;
     const rank = ({ lastReading, lastSeen = 0 }: Machine) => (lastReading === undefined ? 0 : 2 ** 50) + lastSeen;
     const least = alike.reduce((one, other) => (rank(other) < rank(one) ? other : one));
-    said.delete(least.id);
+    lastEmitted.delete(least.id);
     rack = forgetMachines(rack, least.macs);
   };
 
-  const forgetOldest = (macs: readonly MacAddress[]) => {
+  const evictOldest = (macs: readonly MacAddress[]) => {
     for (const mac of macs) {
       const machine = machineWithMac(rack, mac);
       if (machine === undefined || isNamed(machine)) unnamed.leave(mac);
       if (machine === undefined) continue;
-      if (isNamed(machine)) forgetAlike(machine);
-      else for (const oldest of unnamed.meet(mac, machine.lastReading?.observation)) forgetStranger(oldest);
+      if (isNamed(machine)) evictSameUuid(machine);
+      else for (const oldest of unnamed.meet(mac, machine.lastReading?.observation)) evictUnlisted(oldest);
     }
   };
 
-  const forgetStranger = (mac: MacAddress) => {
+  const evictUnlisted = (mac: MacAddress) => {
     const machine = machineWithMac(rack, mac);
     if (machine?.lastReading !== undefined) options.forget?.(machine);
-    said.delete(machineIdOf(mac));
+    lastEmitted.delete(machineIdOf(mac));
     rack = forgetMachines(rack, [mac]);
   };
 
   /** Emits `machine.found`. Without a rack file, unlisted machines are what discovery is looking for. */
-  const tellFound = (machine: Machine & { readonly talos: TalosObservation }) => {
+  const emitFound = (machine: Machine & { readonly talos: TalosObservation }) => {
     const { talos, id, macs } = machine;
     const disks = talos.disks.filter(({ transport = '' }) => transport !== '').length;
     const count = plural(disks, 'disk');
     const about = [talos.stage, count, describeHardware(talos) || 'no hardware information'].join(', ');
     const [mac] = macs;
-    if (mac === undefined || said.get(id) === about) return;
-    said.set(id, about);
+    if (mac === undefined || lastEmitted.get(id) === about) return;
+    lastEmitted.set(id, about);
     emit({ type: 'machine.found', mac, address: talos.address, about });
   };
 
   /** Emits once per machine, because a spoofed request may be repeated any number of times. */
-  const tellClaim = ({ macs, uuid, claimed: [other] = [] }: Machine, name: string) => {
+  const emitClaimed = ({ macs, uuid, claimed: [other] = [] }: Machine, name: string) => {
     if (other === undefined || claimed.has(name)) return;
     claimed.add(name);
     const reason =
@@ -179,21 +179,21 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     emit({ type: 'machine.claimed', machine: name, reason });
   };
 
-  const tell = (machine: Machine) => {
-    if (!concernsUs(machine)) return;
-    const isWorthIt = machine.boot !== undefined && isWelcome(machine) && alikeTo(machine).length < 2;
+  const emitChanges = (machine: Machine) => {
+    if (!isRelevant(machine)) return;
+    const isWorthIt = machine.boot !== undefined && mayJoin(machine) && withSameUuid(machine).length < 2;
     if (machine.talos !== undefined || isWorthIt) remember(machine);
     if (hasNoNames && describeConflict(machine) === undefined) {
-      if (machine.talos !== undefined) tellFound({ ...machine, talos: machine.talos });
+      if (machine.talos !== undefined) emitFound({ ...machine, talos: machine.talos });
       return;
     }
     const held = reasonToHold(machine, spec, rack);
     const [entry] = entriesOf(machine, spec);
-    if (entry !== undefined) tellClaim(machine, entry.name);
+    if (entry !== undefined) emitClaimed(machine, entry.name);
     const { talos, address } = machine;
     const news = held ?? (talos === undefined ? undefined : `${talos.address} ${talos.mode} ${talos.stage}`);
-    if (news === undefined || said.get(machine.id) === news) return;
-    said.set(machine.id, news);
+    if (news === undefined || lastEmitted.get(machine.id) === news) return;
+    lastEmitted.set(machine.id, news);
     const [mac] = machine.macs;
     if (held !== undefined && mac !== undefined) {
       emit({ type: 'machine.held', mac, ...(address === undefined ? {} : { address }), reason: held });
@@ -203,45 +203,45 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   };
 
   /** A strictly increasing timestamp, even if the host clock is set back. */
-  const moment = () => Math.max(clock.now().getTime(), latestOf(rack) + 1);
+  const moment = () => Math.max(clock.now().getTime(), latestFactTime(rack) + 1);
 
   const learn = (fact: Fact) => {
     const macs = macsOfFact(fact, rack);
     const at = fact.at ?? moment();
     rack = observe(rack, { ...(fact.kind === 'known' ? withoutBoot(fact) : fact), at });
-    forgetOldest(macs);
+    evictOldest(macs);
     const isAbout = (machine: Machine) => machine.macs.some((mac) => macs.includes(mac)) || isNamed(machine);
-    const joined = machinesJoined(rack, macs);
+    const joined = connectedMachines(rack, macs);
     // Many unknown machines may share a UUID. Unless the rack file lists it, a fact about one does not affect the
     // others.
     const isNamedUuid = joined.some(({ uuid }) => isNamed({ macs: [], uuid }));
-    for (const machine of (isNamedUuid ? machinesAround(rack, macs) : joined).filter(isAbout)) tell(machine);
+    for (const machine of (isNamedUuid ? affectedMachines(rack, macs) : joined).filter(isAbout)) emitChanges(machine);
   };
 
-  const look: Look = async (address, signal) => {
+  const look: InspectAddress = async (address, signal) => {
     const since = moment();
     try {
       const observation = await read(address, signal);
       const isMember = observation.mode === 'configured' && observation.stage === 'running';
-      if (isMember) resting.set(address, clock.monotonic() + betweenLooksAtMember(spec));
-      else resting.delete(address);
+      if (isMember) skipUntil.set(address, clock.monotonic() + memberPollInterval(spec));
+      else skipUntil.delete(address);
       failures.delete(address);
       looked.add(address);
       learn({ kind: 'talos', observation, since });
       const [mac] = identityMacs(observation);
       const machine = mac === undefined ? undefined : machineWithMac(rack, mac);
-      if (machine !== undefined && isWelcome(machine)) strangers.delete(address);
-      else strangers.set(address, moment());
+      if (machine !== undefined && mayJoin(machine)) unlistedReadAt.delete(address);
+      else unlistedReadAt.set(address, moment());
       return observation;
     } catch (thrown) {
       if (!signal.aborted) {
-        resting.delete(address);
+        skipUntil.delete(address);
         // Only the first failure is a state change.
-        const isNews = !failures.has(address);
+        const isFirstFailure = !failures.has(address);
         const { code, message } = faultFrom(thrown);
         failures.set(address, { code, message });
         looked.add(address);
-        if (isNews) {
+        if (isFirstFailure) {
           for (const machine of rack.machines.values())
             if (machine.talos !== undefined && addressesOf(machine, moment()).includes(address))
               learn({ kind: 'silent', id: machine.id, address });
@@ -254,20 +254,20 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   /** Scans repeatedly, so that machines that boot later are found in the next round. */
   const sweep = async (through: SubnetScan | undefined, isWorthIt: () => boolean, signal: AbortSignal) => {
     while (through !== undefined && !signal.aborted) {
-      const isDue = (address: string) => moment() - (strangers.get(address) ?? -Infinity) >= betweenLooksAtStranger;
+      const isDue = (address: string) => moment() - (unlistedReadAt.get(address) ?? -Infinity) >= unlistedPollInterval;
       const lookIfDue = async (address: string) => (isDue(address) ? look(address, signal) : undefined);
       if (isWorthIt()) await through(lookIfDue, signal);
-      await clock.sleep(betweenSweeps, signal);
+      await clock.sleep(scanInterval, signal);
     }
   };
 
   /** The addresses not inspected yet, however old. No install is planned until each has been inspected. */
-  const notLookedAt = (machine: Machine) =>
+  const uninspectedAddresses = (machine: Machine) =>
     (machine.addresses ?? []).map(({ address }) => address).filter((address) => !looked.has(address));
 
-  const mayMissSomebody = () =>
+  const mayMissMachine = () =>
     spec.machines.length === 0 ||
-    choosingClasses(spec).some(({ open }) => open > 0) ||
+    selectorClasses(spec).some(({ open }) => open > 0) ||
     spec.machines.some((entry) => {
       const resolution = resolveMachine(entry, spec, rack);
       return resolution.kind === 'absent' || (resolution.kind === 'found' && resolution.machine.talos === undefined);
@@ -275,41 +275,41 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   /** Delays the scan until known addresses have been polled, so that a complete rack is never scanned. */
   const sweepNearby = async (after: Millis, signal: AbortSignal) => {
     await clock.sleep(after, signal);
-    await sweep(nearby, mayMissSomebody, signal);
+    await sweep(nearby, mayMissMachine, signal);
   };
 
   return {
     rack: () => rack,
     observe: learn,
     lastFailure: (address) => failures.get(address),
-    hasLooked: (address) => looked.has(address),
+    wasInspected: (address) => looked.has(address),
     look,
     async scout(every, signal) {
-      const underWay = new Map<string, Promise<unknown>>();
+      const inFlight = new Map<string, Promise<unknown>>();
       /** Least recently polled first. */
       const queue = new Set<string>();
       const sweeping = Promise.all([sweep(scan, () => true, signal), sweepNearby(every, signal)]);
       while (!signal.aborted) {
         const seen = [...rack.machines.values()]
-          .filter((one) => concernsUs(one) && isWelcome(one))
-          .flatMap((one) => [...addressesOf(one, moment()), ...notLookedAt(one)]);
+          .filter((one) => isRelevant(one) && mayJoin(one))
+          .flatMap((one) => [...addressesOf(one, moment()), ...uninspectedAddresses(one)]);
         const worth = new Set([...seen, ...addresses, ...spec.machines.map((entry) => entry.address)]);
         const next = [...worth.difference(queue), ...queue.intersection(worth)].filter(
-          (one) => !underWay.has(one) && (resting.get(one) ?? 0) <= clock.monotonic(),
+          (one) => !inFlight.has(one) && (skipUntil.get(one) ?? 0) <= clock.monotonic(),
         );
-        for (const address of next.slice(0, looksAtOnce)) {
+        for (const address of next.slice(0, pollBatchSize)) {
           queue.delete(address);
           queue.add(address);
           const looking = look(address, signal).catch(() => undefined);
-          underWay.set(
+          inFlight.set(
             address,
-            looking.finally(() => underWay.delete(address)),
+            looking.finally(() => inFlight.delete(address)),
           );
         }
-        const share = millis(every / Math.max(1, Math.ceil(worth.size / looksAtOnce)));
-        await clock.sleep(share > leastBetweenLooks ? share : leastBetweenLooks, signal);
+        const share = millis(every / Math.max(1, Math.ceil(worth.size / pollBatchSize)));
+        await clock.sleep(share > minPollInterval ? share : minPollInterval, signal);
       }
-      await Promise.all([sweeping, ...underWay.values()]);
+      await Promise.all([sweeping, ...inFlight.values()]);
       read.close?.();
     },
   };

@@ -29,11 +29,11 @@ export async function readIdentities(
  * `installer/identity-missing` if the key file exists without an identity; such a file is never replaced.
  */
 export async function ensureIdentity(path: string, identityPath: string, files: Files): Promise<string> {
-  const [sealer] = await readIdentities(identityPath, files);
-  if (sealer !== undefined) return sealer;
+  const [identity] = await readIdentities(identityPath, files);
+  if (identity !== undefined) return identity;
   if ((await files.mode(identityPath)) !== undefined) throw identityMissing({ path, identityPath });
-  const { createSealIdentity } = await import('../../../talos/keys/secrets/seal-secrets.ts');
-  const made = await createSealIdentity();
+  const { createAgeIdentity } = await import('../../../talos/keys/secrets/seal-secrets.ts');
+  const made = await createAgeIdentity();
   await files.writeAtomically(identityPath, `${made}\n`, 0o600);
   return made;
 }

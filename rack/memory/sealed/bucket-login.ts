@@ -1,18 +1,18 @@
 import type { Files } from '../../../core/ports.ts';
-import { readSealed, type SealedPlace, writeSealed } from './sealed-file.ts';
+import { type EncryptedFile, readEncrypted, writeEncrypted } from './sealed-file.ts';
 
 /** S3 credentials for the backup bucket. */
-export interface BucketLogin {
+export interface BucketCredentials {
   readonly keyId: string;
   readonly secret: string;
 }
 
-interface LoginPlace {
+interface CredentialsLocation {
   readonly stateDirectory: string;
   readonly identityPath: string;
 }
 
-const sealedIn = ({ stateDirectory, identityPath }: LoginPlace): SealedPlace => ({
+const encryptedFileIn = ({ stateDirectory, identityPath }: CredentialsLocation): EncryptedFile => ({
   path: `${stateDirectory}/bucket.age`,
   identityPath,
 });
@@ -21,14 +21,19 @@ const sealedIn = ({ stateDirectory, identityPath }: LoginPlace): SealedPlace => 
  * Decrypts the stored credentials; `undefined` if there are none. Throws the same faults as reading the cluster
  * secrets.
  */
-export const readBucketLogin = async (
-  place: LoginPlace,
+export const readBucketCredentials = async (
+  place: CredentialsLocation,
   files: Pick<Files, 'mode' | 'readText'>,
-): Promise<BucketLogin | undefined> => (await readSealed(sealedIn(place), files)) as BucketLogin | undefined;
+): Promise<BucketCredentials | undefined> =>
+  (await readEncrypted(encryptedFileIn(place), files)) as BucketCredentials | undefined;
 
 /** Encrypts and stores the credentials, replacing any earlier ones. Returns the file path. */
-export async function keepBucketLogin(place: LoginPlace, login: BucketLogin, files: Files): Promise<string> {
-  const sealed = sealedIn(place);
-  await writeSealed(sealed, login, files);
+export async function saveBucketCredentials(
+  place: CredentialsLocation,
+  login: BucketCredentials,
+  files: Files,
+): Promise<string> {
+  const sealed = encryptedFileIn(place);
+  await writeEncrypted(sealed, login, files);
   return sealed.path;
 }

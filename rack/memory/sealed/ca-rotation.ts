@@ -1,24 +1,24 @@
 import { defineFault } from '../../../core/fault.ts';
-import type { RotatedAuthority, TalosSecrets } from '../../../talos/index.ts';
+import type { RotatableCa, TalosSecrets } from '../../../talos/index.ts';
 
 /**
  * A CA rotation in progress. It is stored encrypted next to the secrets for as long as a machine may trust both CAs.
  */
 export interface CaRotation {
-  readonly authority: RotatedAuthority;
+  readonly authority: RotatableCa;
   readonly from: TalosSecrets['osCa'];
   readonly to: TalosSecrets['osCa'];
 }
 
 /** The CA names on the command line. */
-export const authorityWords = { osCa: 'talos', kubernetesCa: 'kubernetes' } as const;
+export const caNames = { osCa: 'talos', kubernetesCa: 'kubernetes' } as const;
 
 export const rotationUnfinished = defineFault<Pick<CaRotation, 'authority'>>('rack/rotation-unfinished', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ authority }) => `The rotation of the ${authorityWords[authority]} CA is not finished`,
+  title: ({ authority }) => `The rotation of the ${caNames[authority]} CA is not finished`,
   state: () => 'Nothing was changed: anything generated now would trust only one of the two CAs.',
-  remedy: ({ authority }) => `Finish it with rackwright secrets rotate ${authorityWords[authority]}.`,
+  remedy: ({ authority }) => `Finish it with rackwright secrets rotate ${caNames[authority]}.`,
 });
 
 /** Call before generating a full machine config or exporting the CAs. Fault: `rack/rotation-unfinished`. */

@@ -7,22 +7,22 @@ import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
 import { type Plan, type Step, todo } from '../../../core/plan/step.ts';
 import { seconds } from '../../../core/values/millis.ts';
-import { keepSecrets } from '../../../installer/steps/keep-secrets.ts';
+import { generateSecrets } from '../../../installer/steps/keep-secrets.ts';
 import { writeAccessFile } from '../../../installer/steps/write-access-file.ts';
 import {
   connectTalos,
-  openSecrets,
+  decryptSecrets,
   parseSecretsFile,
   renderMachineConfig,
   renderTalosconfig,
 } from '../../../talos/index.ts';
 import { exampleRequest } from '../../../talos/testing/example-request.ts';
-import { everythingOf, leakFinder } from '../../../talos/testing/find-leaks.ts';
+import { dumpThrown, leakFinder } from '../../../talos/testing/find-leaks.ts';
 import { serveTalos, type TalosServer } from '../../../talos/testing/serve-talos.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { createFace } from '../../../ui/index.ts';
+import { createRenderer } from '../../../ui/index.ts';
 import { type ClusterSecrets, clusterSecrets } from './cluster-secrets.ts';
 
 /** OpenSSL validates certificates against the real time. */
@@ -61,7 +61,7 @@ describe('an installer run', () => {
   };
   /** All visible output of a run, plus the one unencrypted file in the state directory. */
   const shown = async () => [
-    everythingOf(events),
+    dumpThrown(events),
     await printed('plain'),
     await printed('json'),
     (await files.readText(paths.journal)) ?? '',
@@ -70,7 +70,7 @@ describe('an installer run', () => {
     const sink = new PassThrough();
     const output = text(sink);
     const input = Object.assign(new PassThrough(), { isTTY: false });
-    const face = createFace({ kind, out: sink, err: sink, input, clock, isUtf8: true, hasColour: false });
+    const face = createRenderer({ kind, out: sink, err: sink, input, clock, isUtf8: true, hasColour: false });
     for (const event of events) face.show({ ...event, at: clock.now().toISOString() });
     await face.close();
     sink.end();
@@ -78,7 +78,7 @@ describe('an installer run', () => {
   };
 
   beforeAll(async () => {
-    const keep = keepSecrets({
+    const keep = generateSecrets({
       path: paths.sealed,
       exists: async () => (await secrets.read()) !== undefined,
       mint: () => secrets.mint(),
@@ -140,7 +140,7 @@ describe('an installer run', () => {
     expect(failed).toHaveLength(quotes.length);
     for (const { fault } of failed) {
       expect(fault).toMatchObject({ code: 'talos/refused', message: expect.stringContaining('cannot read') as string });
-      expect(leaksIn(everythingOf(fault))).toEqual([]);
+      expect(leaksIn(dumpThrown(fault))).toEqual([]);
     }
     for (const seen of await shown()) {
       expect(seen).toContain('cannot read');
@@ -151,7 +151,7 @@ describe('an installer run', () => {
   it('leaks no secret when its files are corrupt, swapped or readable by others', async () => {
     const sealed = files.contents.get(paths.sealed)!;
     const identity = files.contents.get(paths.identity)!;
-    const plain = await openSecrets(
+    const plain = await decryptSecrets(
       new TextDecoder().decode(sealed.bytes),
       new TextDecoder().decode(identity.bytes).trim(),
     );
@@ -174,14 +174,14 @@ describe('an installer run', () => {
         random: trueRandom,
       });
       const { failed } = await run([
-        keepSecrets({
+        generateSecrets({
           path: paths.sealed,
           exists: async () => (await again.read()) !== undefined,
           mint: () => again.mint(),
         }),
       ]);
       expect(failed).toMatchObject([{ fault: { code } }]);
-      expect(leaksIn(everythingOf(failed))).toEqual([]);
+      expect(leaksIn(dumpThrown(failed))).toEqual([]);
       files.contents.set(paths.sealed, sealed).set(paths.identity, identity);
     }
     for (const seen of await shown()) expect(leaksIn(seen)).toEqual([]);

@@ -1,9 +1,9 @@
 import { dirname } from 'node:path';
 import type { Clock, Files, Random } from '../../../core/ports.ts';
-import { type AuthorityCertificates, checkSecrets, type TalosKeys, type TalosSecrets } from '../../../talos/index.ts';
+import { type CaCertificates, checkSecrets, type TalosKeys, type TalosSecrets } from '../../../talos/index.ts';
 import { ensureIdentity, readIdentities, readPrivate } from './age-identities.ts';
 import { type CaRotation, trustingBoth } from './ca-rotation.ts';
-import { certificateList, certificatesOf, type SealedKeys } from './certificate-list.ts';
+import { certificateList, certificatesOf, type EncryptedSecrets } from './certificate-list.ts';
 import { identityMissing } from './secrets-faults.ts';
 
 /**
@@ -18,7 +18,7 @@ export interface ClusterSecrets {
    */
   read(): Promise<TalosSecrets | undefined>;
   /** The CA certificates, without decrypting if the cached list is valid. Throws the same faults as `read`. */
-  certificates(): Promise<AuthorityCertificates | undefined>;
+  certificates(): Promise<CaCertificates | undefined>;
   /** Generates new secrets, encrypts them and writes the file atomically. */
   mint(): Promise<void>;
   /**
@@ -31,7 +31,7 @@ export interface ClusterSecrets {
   /** The CA rotation in progress, if any. Throws the same faults as `read`. */
   rotation(): Promise<CaRotation | undefined>;
   /** Stores the rotation encrypted. Pass `undefined` when it is finished, to discard the old key. */
-  keepRotation(rotation: CaRotation | undefined): Promise<void>;
+  saveRotation(rotation: CaRotation | undefined): Promise<void>;
 }
 
 export interface ClusterSecretsOptions {
@@ -45,14 +45,14 @@ export interface ClusterSecretsOptions {
 }
 
 export function clusterSecrets({ path, identityPath, files, clock, random }: ClusterSecretsOptions): ClusterSecrets {
-  let opened: TalosSecrets | undefined;
+  let decrypted: TalosSecrets | undefined;
   let keysAskedAt = 0;
   let keys: Promise<TalosKeys> | undefined;
   const list = certificateList(dirname(path), { files, clock });
 
   const rotationPath = `${dirname(path)}/rotation.age`;
 
-  const look = async (file = path): Promise<SealedKeys | undefined> => {
+  const readEncryptedFile = async (file = path): Promise<EncryptedSecrets | undefined> => {
     const sealed = await readPrivate(file, files);
     if (sealed === undefined) return undefined;
     const identities = await readIdentities(identityPath, files);
@@ -60,50 +60,50 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
     return { sealed, identities };
   };
 
-  const open = async ({ sealed, identities }: SealedKeys) => {
-    const { openSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
+  const decrypt = async ({ sealed, identities }: EncryptedSecrets) => {
+    const { decryptSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
     const { parseSecretsFile } = await import('../../../talos/keys/secrets/secrets-file.ts');
-    const secrets = parseSecretsFile(await openSecrets(sealed, identities.join('\n')));
+    const secrets = parseSecretsFile(await decryptSecrets(sealed, identities.join('\n')));
     checkSecrets(secrets, clock);
-    opened = secrets;
+    decrypted = secrets;
     return secrets;
   };
 
   const read = async () => {
-    if (opened !== undefined) return opened;
-    const found = await look();
-    return found && open(found);
+    if (decrypted !== undefined) return decrypted;
+    const found = await readEncryptedFile();
+    return found && decrypt(found);
   };
 
   const seal = async (secrets: TalosSecrets) => {
     checkSecrets(secrets, clock);
-    const { sealSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
+    const { encryptSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
     const { renderSecretsFile } = await import('../../../talos/keys/secrets/secrets-file.ts');
-    const sealer = await ensureIdentity(path, identityPath, files);
+    const identity = await ensureIdentity(path, identityPath, files);
     const identities = await readIdentities(identityPath, files);
-    const sealed = await sealSecrets(renderSecretsFile(secrets), sealer);
+    const sealed = await encryptSecrets(renderSecretsFile(secrets), identity);
     await files.writeAtomically(path, sealed, 0o600);
-    [opened, keys] = [undefined, undefined];
+    [decrypted, keys] = [undefined, undefined];
     await list.keep(certificatesOf(secrets), { sealed, identities });
   };
 
   const rotation = async () => {
-    const found = await look(rotationPath);
+    const found = await readEncryptedFile(rotationPath);
     if (found === undefined || found.sealed === '') return undefined;
-    const { openSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
-    return JSON.parse(await openSecrets(found.sealed, found.identities.join('\n'))) as CaRotation;
+    const { decryptSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
+    return JSON.parse(await decryptSecrets(found.sealed, found.identities.join('\n'))) as CaRotation;
   };
 
   return {
     path,
     read,
     async certificates() {
-      if (opened !== undefined) return certificatesOf(opened);
-      const found = await look();
+      if (decrypted !== undefined) return certificatesOf(decrypted);
+      const found = await readEncryptedFile();
       if (found === undefined) return undefined;
       const listed = await list.read(found);
       if (listed !== undefined) return listed;
-      const certificates = certificatesOf(await open(found));
+      const certificates = certificatesOf(await decrypt(found));
       await list.keep(certificates, found);
       return certificates;
     },
@@ -113,12 +113,12 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
     },
     seal,
     rotation,
-    async keepRotation(next) {
-      const { sealSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
-      const sealer = await ensureIdentity(path, identityPath, files);
+    async saveRotation(next) {
+      const { encryptSecrets } = await import('../../../talos/keys/secrets/seal-secrets.ts');
+      const identity = await ensureIdentity(path, identityPath, files);
       await files.writeAtomically(
         rotationPath,
-        next === undefined ? '' : await sealSecrets(JSON.stringify(next), sealer),
+        next === undefined ? '' : await encryptSecrets(JSON.stringify(next), identity),
         0o600,
       );
       keys = undefined;

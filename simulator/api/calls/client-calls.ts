@@ -22,8 +22,8 @@ export function clientCalls(
       if (config?.machineCa.key === undefined) throw new Refusal(status.FAILED_PRECONDITION, 'no issuing CA');
       const authority = { cert: config.machineCa.crt, key: config.machineCa.key };
       const hours = Number(crtTtl?.seconds ?? 31_536_000n) / 3600;
-      const wish = { subject: { O: [...roles] }, usage: 'client', names: [], hours } as const;
-      const { cert, key } = await issueLeaf(authority, wish, node.host.clock);
+      const leafRequest = { subject: { O: [...roles] }, usage: 'client', names: [], hours } as const;
+      const { cert, key } = await issueLeaf(authority, leafRequest, node.host.clock);
       const base64 = (pem: string) => Buffer.from(pem).toString('base64');
       // Go selects the key parser by the PEM label.
       const talosKey = key.replaceAll('PRIVATE KEY', 'ED25519 PRIVATE KEY');

@@ -40,7 +40,7 @@ export function fileCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineSer
       const file = filesOf(node).get(path);
       if (file === undefined) throw new Refusal(status.NOT_FOUND, missing(path).message);
       if (file === 'directory') throw new Refusal(status.UNKNOWN, 'path must be a regular file');
-      yield* pieces(file);
+      yield* streamChunks(file);
     },
 
     async *copy({ rootPath }) {
@@ -50,7 +50,7 @@ export function fileCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineSer
       const blocks = found.flatMap(([path, file]) =>
         file === 'directory' ? [] : [tarHeader(path.slice(rootPath.length + 1) || path, file.length), padded(file)],
       );
-      yield* pieces(gzipSync(Buffer.concat([...blocks, Buffer.alloc(1024)])));
+      yield* streamChunks(gzipSync(Buffer.concat([...blocks, Buffer.alloc(1024)])));
     },
   };
 }
@@ -60,6 +60,6 @@ const missing = (path: string) => new Refusal(status.UNKNOWN, `lstat ${path}: no
 const padded = (bytes: Uint8Array) => Buffer.concat([bytes, Buffer.alloc((512 - (bytes.length % 512)) % 512)]);
 
 /** Splits bytes into stream chunks at arbitrary boundaries, as Talos does. */
-export async function* pieces(bytes: Uint8Array): AsyncGenerator<{ bytes: Uint8Array }, void> {
+export async function* streamChunks(bytes: Uint8Array): AsyncGenerator<{ bytes: Uint8Array }, void> {
   for (let start = 0; start < bytes.length; start += 32_768) yield { bytes: bytes.subarray(start, start + 32_768) };
 }

@@ -9,9 +9,9 @@ import { Refusal, type TalosHandlers } from '../talos-call.ts';
 /** Streams the node's events, kernel log and service logs. */
 export function logCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineService>, 'events' | 'dmesg' | 'logs'> {
   return {
-    async *events(wish, { signal }) {
+    async *events(request, { signal }) {
       const queue = new MessageQueue<Event>(signal);
-      const stop = node.events.follow(wish, queue);
+      const stop = node.events.follow(request, queue);
       try {
         yield* queue;
       } finally {

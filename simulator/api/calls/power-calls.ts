@@ -6,9 +6,9 @@ import {
   UpgradeRequest_RebootMode as UpgradeRebootMode,
   ResetRequest_WipeMode as WipeMode,
 } from '../../../talos/gen/machine/power_pb.ts';
-import { installBeside } from '../../disk/sim-disk.ts';
+import { installUpgrade } from '../../disk/sim-disk.ts';
 import { leaveEtcdIfMember } from '../../etcd/etcd-calls.ts';
-import { wholeEtcd } from '../../etcd/reach-etcd.ts';
+import { connectEtcdCluster } from '../../etcd/reach-etcd.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { schematicOf, versionOf } from '../image-store.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
@@ -74,13 +74,13 @@ export function powerCalls(node: TalosNode): PowerHandlers {
       const install = installed();
       const version = versionOf(image);
       if (version === undefined) throw new Refusal(status.UNKNOWN, `failed to pull ${image}: not found`);
-      if (node.config?.type === 'controlplane' && !force && !preserve) await refuseUpgradeByEtcd(node, call.signal);
+      if (node.config?.type === 'controlplane' && !force && !preserve) await validateEtcdForUpgrade(node, call.signal);
       const fails = node.host.strikes('upgrade-fails');
       const actorId = node.events.newActor();
       const end = rebootMode === UpgradeRebootMode.POWERCYCLE ? 'reset' : 'kexec';
       const change = () => {
         if (stage) install.staged = [version, schematicOf(image)];
-        else installBeside(install, version, schematicOf(image));
+        else installUpgrade(install, version, schematicOf(image));
       };
       call.afterReply(() =>
         node.act({
@@ -97,9 +97,9 @@ export function powerCalls(node: TalosNode): PowerHandlers {
 }
 
 /** Refuses the upgrade if etcd has exactly two members, or if any member is down or a learner. */
-async function refuseUpgradeByEtcd(node: TalosNode, signal: AbortSignal): Promise<void> {
+async function validateEtcdForUpgrade(node: TalosNode, signal: AbortSignal): Promise<void> {
   const refuse = (why: string) => new Refusal(status.UNKNOWN, `error validating etcd for upgrade: ${why}`);
-  const members = (await wholeEtcd(node, signal)).listed;
+  const members = (await connectEtcdCluster(node, signal)).listed;
   if (members.length === 2) {
     throw refuse('etcd member count(2) is insufficient to maintain quorum if upgrade commences');
   }

@@ -6,7 +6,7 @@ import {
 } from '../../../talos/gen/machine/image_pb.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { pace } from '../../time/pace.ts';
-import { digested, imagesIn, storeOf, versionOf } from '../image-store.ts';
+import { imagesIn, storeOf, versionOf, withDigest } from '../image-store.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
 /** machine.ImageService (Talos 1.13 and later). Any image whose tag is a Talos version can be pulled. */
@@ -35,7 +35,7 @@ export function imageHandlers(node: TalosNode): TalosHandlers<typeof ImageServic
       if (signal.aborted) return;
       yield progress(LayerStatus.DOWNLOAD_COMPLETE, total);
       yield progress(LayerStatus.EXTRACT_COMPLETE, total);
-      const name = digested(imageRef);
+      const name = withDigest(imageRef);
       node.images.set(`${store} ${imageRef}`, name);
       yield { response: { case: 'name' as const, value: name } };
     },
@@ -49,7 +49,7 @@ export function imageHandlers(node: TalosNode): TalosHandlers<typeof ImageServic
       }
       if (store === undefined) throw new Refusal(status.INVALID_ARGUMENT, 'containerd instance is required');
       const name = `imported:v1.0.0-${size}`;
-      node.images.set(`${store} ${name}`, digested(name));
+      node.images.set(`${store} ${name}`, withDigest(name));
       return { name };
     },
 

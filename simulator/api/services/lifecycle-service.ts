@@ -1,11 +1,11 @@
 import { status } from '@grpc/grpc-js';
 import { minutes } from '../../../core/values/millis.ts';
 import type { LifecycleService } from '../../../talos/gen/machine/lifecycle_pb.ts';
-import { installBeside } from '../../disk/sim-disk.ts';
+import { installUpgrade } from '../../disk/sim-disk.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { pace } from '../../time/pace.ts';
-import { digested, schematicOf, storeOf, versionOf } from '../image-store.ts';
-import { preflightOutput, stamped, upgradeOutput } from '../installer-output.ts';
+import { schematicOf, storeOf, versionOf, withDigest } from '../image-store.ts';
+import { preflightOutput, upgradeOutput, withTimestamps } from '../installer-output.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from '../talos-call.ts';
 
 const busy = new WeakSet<TalosNode>();
@@ -21,7 +21,7 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
     const exit = (code: number) => ({ progress: { response: { case: 'exitCode' as const, value: code } } });
     const version = versionOf(image) ?? node.version;
     try {
-      yield* output(stamped(preflightOutput(version, node.version), clock.now()));
+      yield* output(withTimestamps(preflightOutput(version, node.version), clock.now()));
       await clock.sleep(random.around(pace.writeDisk), signal);
       if (signal.aborted) return;
       if (node.host.strikes('upgrade-fails')) {
@@ -29,7 +29,7 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
         yield exit(1);
         return;
       }
-      yield* output(stamped(write(version), clock.now()));
+      yield* output(withTimestamps(write(version), clock.now()));
       node.change({});
     } finally {
       busy.delete(node);
@@ -39,7 +39,7 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
   }
 
   const present = (call: string, store: string, image: string) => {
-    const digest = digested(image);
+    const digest = withDigest(image);
     const isThere = [...node.images].some(
       ([key, value]) => key === `${store} ${image}` || (key.startsWith(`${store} `) && value === digest),
     );
@@ -70,7 +70,7 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
       const image = source?.imageName ?? '';
       present('upgrade', storeOf(node, containerd), image);
       yield* run(image, call, (version) =>
-        upgradeOutput(disk, version, installBeside(install, version, schematicOf(image)), install.boot.selected),
+        upgradeOutput(disk, version, installUpgrade(install, version, schematicOf(image)), install.boot.selected),
       );
     },
   };

@@ -1,6 +1,6 @@
 import { timestampFromDate } from '@bufbuild/protobuf/wkt';
 import type { MachineService } from '../../../talos/gen/machine/machine_pb.ts';
-import { takeConfig } from '../../config/apply-configuration.ts';
+import { applyConfiguration } from '../../config/apply-configuration.ts';
 import { bootstrapEtcd } from '../../etcd/bootstrap-etcd.ts';
 import { etcdCalls } from '../../etcd/etcd-calls.ts';
 import { kubeconfigArchive } from '../../kubernetes/admin-kubeconfig.ts';
@@ -8,7 +8,7 @@ import type { TalosNode } from '../../node/talos-node.ts';
 import { clientCalls } from '../calls/client-calls.ts';
 import { fileCalls } from '../calls/file-calls.ts';
 import { logCalls } from '../calls/log-calls.ts';
-import { oldImageCalls } from '../calls/old-image-calls.ts';
+import { legacyImageCalls } from '../calls/old-image-calls.ts';
 import { powerCalls } from '../calls/power-calls.ts';
 import { usageCalls } from '../calls/usage-calls.ts';
 import { requireControlPlane } from '../require-control-plane.ts';
@@ -19,9 +19,9 @@ export function machineHandlers(node: TalosNode): TalosHandlers<typeof MachineSe
   const { machine, counters } = node.host;
   return {
     applyConfiguration(request, call) {
-      let taken: ReturnType<typeof takeConfig>;
+      let taken: ReturnType<typeof applyConfiguration>;
       try {
-        taken = takeConfig(node, request);
+        taken = applyConfiguration(node, request);
       } catch (refusal) {
         counters.refusedConfigs += 1;
         throw refusal;
@@ -67,7 +67,7 @@ export function machineHandlers(node: TalosNode): TalosHandlers<typeof MachineSe
     ...etcdCalls(node),
     ...fileCalls(node),
     ...logCalls(node),
-    ...oldImageCalls(node),
+    ...legacyImageCalls(node),
     ...powerCalls(node),
     ...usageCalls(node),
   };

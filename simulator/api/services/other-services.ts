@@ -9,7 +9,7 @@ import type { SimDisk } from '../../disk/sim-disk.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { readyVolumes } from '../../resources/volume-resources.ts';
 import { pace } from '../../time/pace.ts';
-import { apiAt } from '../node-apis.ts';
+import { findNodeApi } from '../node-apis.ts';
 import { requireControlPlane } from '../require-control-plane.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
@@ -76,7 +76,7 @@ export function lvmHandlers(): TalosHandlers<typeof LVMService> {
 }
 
 /** machine.MDService of Talos 1.14; the simulated disks hold no arrays. */
-export function arrayHandlers(): TalosHandlers<typeof MDService> {
+export function mdHandlers(): TalosHandlers<typeof MDService> {
   return {
     destroy() {
       throw new Refusal(status.NOT_FOUND, 'not found');
@@ -129,7 +129,7 @@ export function clusterHandlers(node: TalosNode): TalosHandlers<typeof ClusterSe
         ['etcd to be healthy', () => node.services.get('etcd')?.healthy === true],
         [
           'all nodes to be ready',
-          () => nodes.every((name) => name === node.address || apiAt(fabric, name)?.node.stage === 'running'),
+          () => nodes.every((name) => name === node.address || findNodeApi(fabric, name)?.node.stage === 'running'),
         ],
       ];
       for (const [what, isGood] of checks) {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
-  arrangeFlux,
+  adaptFluxManifest,
   deploymentReadiness,
   fluxObjects,
   type KubeObject,
@@ -86,7 +86,7 @@ function rack({
   };
 }
 
-const arranged = (objects = release) => arrangeFlux(objects, { cni: 'none', dnsDomain: 'cluster.local' });
+const arranged = (objects = release) => adaptFluxManifest(objects, { cni: 'none', dnsDomain: 'cluster.local' });
 const ready = 'ready';
 
 describe('runFlux', () => {

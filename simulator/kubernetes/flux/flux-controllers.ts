@@ -5,7 +5,7 @@ import { type Millis, millis, seconds } from '../../../core/values/millis.ts';
 import type { KubeStore } from '../objects/kube-store.ts';
 import { isReady, podProblem } from './flux-pod-problem.ts';
 import { applyKustomization, fetchSource, type Outcome } from './flux-reconcile.ts';
-import { installRelease, runReleased } from './helm-releases.ts';
+import { installRelease, runInstalledReleases } from './helm-releases.ts';
 import { pullChart } from './pull-chart.ts';
 
 export interface FluxOptions {
@@ -46,9 +46,9 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
     }
     for (const daemonSet of store.all('apps/v1', 'DaemonSet')) {
       const id = `${daemonSet.metadata.uid ?? ''}#${daemonSet.metadata.generation ?? 0}`;
-      const [wished, isUp] = [store.all('v1', 'Node').length, hasLasted(id, true)];
-      const counts = { updatedNumberScheduled: isUp ? wished : 0, numberAvailable: wished };
-      const status = { observedGeneration: daemonSet.metadata.generation, desiredNumberScheduled: wished, ...counts };
+      const [desired, isUp] = [store.all('v1', 'Node').length, hasLasted(id, true)];
+      const counts = { updatedNumberScheduled: isUp ? desired : 0, numberAvailable: desired };
+      const status = { observedGeneration: daemonSet.metadata.generation, desiredNumberScheduled: desired, ...counts };
       write(store, daemonSet, { ...status, conditions: [] }, 'kube-controller-manager', now);
     }
     const running = containersUp(store);
@@ -69,14 +69,15 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
       for (const one of store.all('helm.toolkit.fluxcd.io/v2', 'HelmRelease')) {
         reconcile(one, () => installRelease(one, store), 'helm-controller');
       }
-      runReleased(store);
+      runInstalledReleases(store);
     }
     const isApplied = store.all(kustomizeVersion, 'Kustomization').some((one) => conditionIs(one, 'Ready', 'True'));
-    if (options.networkAfter !== undefined && hasLasted('network', isApplied, options.networkAfter)) bringNetwork(now);
+    if (options.networkAfter !== undefined && hasLasted('network', isApplied, options.networkAfter))
+      markNodesReady(now);
     await clock.sleep(millis(moment / 4), signal);
   }
 
-  function reconcile(object: KubeObject, look: () => Outcome, manager: string): void {
+  function reconcile(object: KubeObject, attempt: () => Outcome, manager: string): void {
     const now = clock.now().toISOString();
     const { generation } = object.metadata;
     const before = digList(object, 'status', 'conditions') as readonly object[];
@@ -88,11 +89,11 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
       write(store, object, { observedGeneration: isCalledSeen ? generation : seen, conditions: before }, manager, now);
       return;
     }
-    const outcome = look();
-    const said = outcome.conditions.map(({ message }) => message).join();
-    const isDone = hasLasted(`${object.metadata.uid ?? ''}#${generation ?? 0}${said}`, outcome.ready);
-    const isOnTheWay = outcome.ready && !isDone;
-    const conditions = (isOnTheWay ? outcome.onTheWay : outcome.conditions).map((one) => ({
+    const outcome = attempt();
+    const messages = outcome.conditions.map(({ message }) => message).join();
+    const isDone = hasLasted(`${object.metadata.uid ?? ''}#${generation ?? 0}${messages}`, outcome.ready);
+    const isProgressing = outcome.ready && !isDone;
+    const conditions = (isProgressing ? outcome.onTheWay : outcome.conditions).map((one) => ({
       ...one,
       observedGeneration: generation,
     }));
@@ -102,7 +103,7 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
       store,
       object,
       {
-        ...(isOnTheWay ? {} : outcome.status),
+        ...(isProgressing ? {} : outcome.status),
         observedGeneration: isDone || (!outcome.ready && outcome.seen) ? generation : seen,
         conditions: [...conditions, ...kept],
       },
@@ -111,7 +112,7 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
     );
   }
 
-  function bringNetwork(now: string): void {
+  function markNodesReady(now: string): void {
     for (const node of store.all('v1', 'Node').filter((one) => !isReady(one))) {
       const others = digList(node, 'status', 'conditions').filter((one) => dig(one, 'type') !== 'Ready');
       const ready = {
@@ -152,16 +153,16 @@ function write(
 }
 
 function deploymentStatus(deployment: KubeObject, isUp: boolean, problem: string | undefined) {
-  const wished = dig(deployment, 'spec', 'replicas') ?? 1;
+  const desired = dig(deployment, 'spec', 'replicas') ?? 1;
   const isRefused = problem?.startsWith('pods are forbidden') === true;
   const message = problem ?? 'ReplicaSet is progressing';
   const unavailable = 'Deployment does not have minimum availability.';
   return {
     observedGeneration: deployment.metadata.generation,
-    replicas: isRefused ? 0 : wished,
-    updatedReplicas: isRefused ? 0 : wished,
-    availableReplicas: isUp ? wished : 0,
-    readyReplicas: isUp ? wished : 0,
+    replicas: isRefused ? 0 : desired,
+    updatedReplicas: isRefused ? 0 : desired,
+    availableReplicas: isUp ? desired : 0,
+    readyReplicas: isUp ? desired : 0,
     conditions: [
       isUp
         ? {

@@ -6,7 +6,7 @@ import type { KubeStore } from '../objects/kube-store.ts';
 import type { Outcome } from './flux-reconcile.ts';
 
 /** The API group of the CRDs in each component's chart. No chart is fetched or rendered. */
-const definedBy: Readonly<Record<string, string>> = {
+const crdGroups: Readonly<Record<string, string>> = {
   'cert-manager': 'cert-manager.io',
   linstor: 'piraeus.io',
   metallb: 'metallb.io',
@@ -14,7 +14,7 @@ const definedBy: Readonly<Record<string, string>> = {
 };
 
 /** The condition that an operator sets on each kind once it is reconciled. */
-const doneBy: readonly (readonly [apiVersion: string, kind: string, condition: string])[] = [
+const readyConditions: readonly (readonly [apiVersion: string, kind: string, condition: string])[] = [
   ['cert-manager.io/v1', 'ClusterIssuer', 'Ready'],
   ['piraeus.io/v1', 'LinstorCluster', 'Available'],
 ];
@@ -60,14 +60,14 @@ export function installRelease(release: KubeObject, store: KubeStore): Outcome {
 }
 
 /** Simulates installed releases: creates their CRDs and marks their custom resources as reconciled at once. */
-export function runReleased(store: KubeStore): void {
-  const releases = store.all('helm.toolkit.fluxcd.io/v2', 'HelmRelease').filter((one) => says(one, 'Released'));
-  for (const definition of releases.flatMap(({ metadata }) => definitionsOf(metadata.name))) {
+export function runInstalledReleases(store: KubeStore): void {
+  const releases = store.all('helm.toolkit.fluxcd.io/v2', 'HelmRelease').filter((one) => hasCondition(one, 'Released'));
+  for (const definition of releases.flatMap(({ metadata }) => crdsOf(metadata.name))) {
     const { apiVersion, kind, metadata } = definition;
     if (store.find(apiVersion, kind, metadata.name) === undefined) store.put(definition, 'helm');
   }
-  for (const [apiVersion, kind, type] of doneBy) {
-    for (const object of store.all(apiVersion, kind).filter((one) => !says(one, type))) {
+  for (const [apiVersion, kind, type] of readyConditions) {
+    for (const object of store.all(apiVersion, kind).filter((one) => !hasCondition(one, type))) {
       store.put(
         { ...object, status: { conditions: [{ type, status: 'True', reason: type, message: '' }] } },
         'operator',
@@ -76,14 +76,14 @@ export function runReleased(store: KubeStore): void {
   }
 }
 
-const says = (object: KubeObject, type: string) =>
+const hasCondition = (object: KubeObject, type: string) =>
   digList(object, 'status', 'conditions').some((one) => dig(one, 'type') === type && dig(one, 'status') === 'True');
 
 let read: readonly KubeObject[] | undefined;
 
 /** The real CRDs from a component's chart, limited to the kinds that Rackwright creates. */
-function definitionsOf(component: string): readonly KubeObject[] {
-  const group = definedBy[component];
+function crdsOf(component: string): readonly KubeObject[] {
+  const group = crdGroups[component];
   if (group === undefined) return [];
   const folder = resolve('test/catalog/definitions');
   read ??= readdirSync(folder).map((name) => parse(readFileSync(resolve(folder, name), 'utf8')) as KubeObject);

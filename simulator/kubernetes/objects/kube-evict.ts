@@ -13,12 +13,12 @@ export function evictPod(store: KubeStore, pod: KubeObject): void {
   // Pod status is often unset in the simulator, so a pod without a phase counts as Running.
   if (!['Pending', 'Succeeded', 'Failed'].includes(digText(pod, 'status', 'phase') ?? 'Running')) {
     const budget = store.all('policy/v1', 'PodDisruptionBudget', { namespace }).find((one) => covers(one, pod));
-    if (budget !== undefined) takeRoom(store, budget);
+    if (budget !== undefined) consumeDisruption(store, budget);
   }
   store.delete(store.kind('v1', 'Pod'), namespace, name);
 }
 
-function takeRoom(store: KubeStore, budget: KubeObject): void {
+function consumeDisruption(store: KubeStore, budget: KubeObject): void {
   const of = (field: string) => Number(dig(budget, 'status', field) ?? 0);
   const { name, generation = 0 } = budget.metadata;
   if (of('observedGeneration') < generation) {

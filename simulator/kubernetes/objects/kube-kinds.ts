@@ -67,7 +67,7 @@ export const builtInKinds: readonly KindInfo[] = [
 ];
 
 /** The kinds that a CustomResourceDefinition adds, one per served version. */
-export function kindsOfDefinition(crd: KubeObject): KindInfo[] {
+export function kindsOfCrd(crd: KubeObject): KindInfo[] {
   const text = (...path: string[]) => digText(crd, 'spec', ...path) ?? '';
   return digList(crd, 'spec', 'versions')
     .filter((version) => dig(version, 'served') === true)

@@ -5,7 +5,7 @@ import { type Change, KubeWatchLog } from '../watching/kube-watch-log.ts';
 import type { KindInfo } from './kube-kinds.ts';
 import type { Owners } from './kube-ownership.ts';
 import { hasFinalizers, withServerFields } from './kube-server-fields.ts';
-import { ObjectShelf, resourceOf, type Stored, shown, stored } from './object-shelf.ts';
+import { ObjectIndex, resourceOf, type Stored, stored, viewOf } from './object-shelf.ts';
 
 /** The result of a write. */
 export interface Written {
@@ -16,7 +16,7 @@ export interface Written {
 /** Stores the latest version of each object and logs every change with its resourceVersion. */
 export class KubeLedger {
   readonly log = new KubeWatchLog();
-  readonly objects = new ObjectShelf();
+  readonly objects = new ObjectIndex();
   readonly #clock: Pick<Clock, 'now'>;
   #resourceVersion = 1;
   #uid = 0;
@@ -41,26 +41,26 @@ export class KubeLedger {
    * Stores an object, with a new resourceVersion if it changed. A terminating object is deleted once its last finalizer
    * is removed.
    */
-  write(kind: KindInfo, wished: KubeObject, owners: Owners, isDryRun: boolean): Written {
-    const { name, namespace } = wished.metadata;
+  write(kind: KindInfo, desired: KubeObject, owners: Owners, isDryRun: boolean): Written {
+    const { name, namespace } = desired.metadata;
     const before = this.objects.get(kind, namespace, name);
-    const object = withServerFields(kind, wished, before?.object, () => ({ uid: this.#nextUid(), now: this.now }));
-    if (isDryRun) return { what: 'SAME', object: shown(stored(object, owners), kind) };
+    const object = withServerFields(kind, desired, before?.object, () => ({ uid: this.#nextUid(), now: this.now }));
+    if (isDryRun) return { what: 'SAME', object: viewOf(stored(object, owners), kind) };
     if (before !== undefined && isDeepStrictEqual(object, before.object)) {
       const same = stored(object, owners);
       this.objects.put(kind, same);
-      return { what: 'SAME', object: shown(same, kind) };
+      return { what: 'SAME', object: viewOf(same, kind) };
     }
     const metadata = { ...object.metadata, resourceVersion: this.#nextVersion() };
     const next = stored(structuredClone({ ...object, metadata }), owners);
     if ('deletionTimestamp' in metadata && !hasFinalizers(next.object)) {
       this.remove(kind, next);
-      return { what: 'DELETED', object: shown(next, kind) };
+      return { what: 'DELETED', object: viewOf(next, kind) };
     }
     this.objects.put(kind, next);
     const what = before === undefined ? 'ADDED' : 'MODIFIED';
     this.#tell(kind, what, next, before);
-    return { what, object: shown(next, kind) };
+    return { what, object: viewOf(next, kind) };
   }
 
   remove(kind: KindInfo, last: Stored): void {
@@ -74,8 +74,8 @@ export class KubeLedger {
       type,
       resourceVersion: this.#resourceVersion,
       resource: resourceOf(kind),
-      object: shown(now, kind),
-      ...(before === undefined ? {} : { before: shown(before, kind) }),
+      object: viewOf(now, kind),
+      ...(before === undefined ? {} : { before: viewOf(before, kind) }),
     });
   }
 

@@ -25,37 +25,37 @@ const isSame = (a: Writer, b: Writer) =>
  */
 export function applyFields(
   live: KubeObject,
-  wished: KubeObject,
+  applied: KubeObject,
   owners: Owners,
   by: Writer & { force: boolean; time: string },
 ): { object: KubeObject; owners: Owners } {
-  const leaves = leavesOf(wished);
+  const leaves = leavesOf(applied);
   const current = leavesOf(live);
   const others = owners.filter((owner) => !isSame(owner, by));
-  const contested = others.flatMap((owner) =>
+  const conflicts = others.flatMap((owner) =>
     [...owner.fields]
       .filter(([key, path]) => {
-        const rival = rivalOf(leaves, key, path);
+        const rival = overlappingLeaf(leaves, key, path);
         return rival !== undefined && !isDeepStrictEqual(rival.value, current.get(key)?.value);
       })
       .map(([key, path]) => ({ owner, key, path })),
   );
-  if (contested.length > 0 && !by.force) throw conflictOf(contested);
+  if (conflicts.length > 0 && !by.force) throw conflictOf(conflicts);
 
   const next = structuredClone(live) as Record<string, unknown>;
-  const lost = new Set(contested.map(({ key }) => key));
+  const lost = new Set(conflicts.map(({ key }) => key));
   const keep = others.map((owner) => ({
     ...owner,
     fields: new Map([...owner.fields].filter(([key]) => !lost.has(key))),
   }));
   const before = owners.find((owner) => isSame(owner, by));
-  const isLetGo = (key: string) => !leaves.has(key) && !keep.some((owner) => owner.fields.has(key));
+  const isDropped = (key: string) => !leaves.has(key) && !keep.some((owner) => owner.fields.has(key));
   removeLeaves(
     next,
-    [...(before?.fields ?? [])].filter(([key]) => isLetGo(key)).map(([, path]) => path),
+    [...(before?.fields ?? [])].filter(([key]) => isDropped(key)).map(([, path]) => path),
   );
   for (const leaf of leaves.values()) writeLeaf(next, structuredClone(leaf));
-  return { object: next as KubeObject, owners: withOwner(keep, wished.apiVersion, by, pathsOf(leaves)) };
+  return { object: next as KubeObject, owners: withOwner(keep, applied.apiVersion, by, pathsOf(leaves)) };
 }
 
 /** An Update operation: the writer takes ownership of every field that it changes, without conflicts. */
@@ -105,7 +105,7 @@ function withOwner(
 const pathsOf = (leaves: Leaves) => new Map([...leaves].map(([key, { path }]) => [key, path]));
 
 /** The applied leaf that would overwrite an owned field: the same path or an ancestor. */
-function rivalOf(leaves: Leaves, key: string, path: readonly string[]) {
+function overlappingLeaf(leaves: Leaves, key: string, path: readonly string[]) {
   const same = leaves.get(key);
   if (same !== undefined) return same;
   const isAbove = (above: readonly string[]) =>
@@ -113,8 +113,8 @@ function rivalOf(leaves: Leaves, key: string, path: readonly string[]) {
   return leaves.values().find((leaf) => isAbove(leaf.path) && !isDeepStrictEqual(leaf.value, {}));
 }
 
-function conflictOf(contested: readonly { owner: Owner; path: readonly string[] }[]): KubeError {
-  const causes = contested.map(({ owner, path }) => ({
+function conflictOf(conflicts: readonly { owner: Owner; path: readonly string[] }[]): KubeError {
+  const causes = conflicts.map(({ owner, path }) => ({
     reason: 'FieldManagerConflict',
     message: `conflict with "${owner.manager}"${owner.operation === 'Update' ? ` using ${owner.apiVersion}` : ''}`,
     field: readable(path),

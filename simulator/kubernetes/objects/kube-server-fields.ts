@@ -40,20 +40,20 @@ export const stripped = (object: KubeObject): KubeObject =>
 /** Adds what the API server sets: uid, creation time, generation, and a Namespace's label and phase. */
 export function withServerFields(
   kind: KindInfo,
-  wished: KubeObject,
+  desired: KubeObject,
   live: KubeObject | undefined,
   fresh: () => { uid: string; now: string },
 ): KubeObject {
   const content = ({ metadata: _, status: __, apiVersion: ___, ...rest }: KubeObject) => rest;
-  const isChanged = live === undefined || !isDeepStrictEqual(content(wished), content(live));
-  const counts = 'spec' in wished && kind.kind !== 'Namespace';
+  const isChanged = live === undefined || !isDeepStrictEqual(content(desired), content(live));
+  const counts = 'spec' in desired && kind.kind !== 'Namespace';
   const generation = (live?.metadata.generation ?? 0) + (isChanged ? 1 : 0);
-  const born = live === undefined ? fresh() : undefined;
+  const identity = live === undefined ? fresh() : undefined;
   const object: KubeObject = {
-    ...wished,
+    ...desired,
     metadata: {
-      ...wished.metadata,
-      ...(born === undefined ? {} : { uid: born.uid, creationTimestamp: born.now }),
+      ...desired.metadata,
+      ...(identity === undefined ? {} : { uid: identity.uid, creationTimestamp: identity.now }),
       ...(counts ? { generation } : {}),
     },
   };

@@ -6,12 +6,12 @@ import { ServedKinds } from '../../resources/served-kinds.ts';
 import { type Selection, selects } from '../kube-selector.ts';
 import { Workloads } from '../pods/workloads.ts';
 import type { KubeWatchLog } from '../watching/kube-watch-log.ts';
-import { type KindInfo, kindsOfDefinition } from './kube-kinds.ts';
+import { type KindInfo, kindsOfCrd } from './kube-kinds.ts';
 import { KubeLedger } from './kube-ledger.ts';
 import { applyFields, type Owners, updateFields } from './kube-ownership.ts';
 import { hasFinalizers, partOf, serverPart, stripped, userPart, type Write } from './kube-server-fields.ts';
 import { badRequest, KubeError, noSuchResource, notFound, staleWrite } from './kube-status.ts';
-import { shown } from './object-shelf.ts';
+import { viewOf } from './object-shelf.ts';
 
 export interface KubeStoreOptions {
   readonly clock: Clock;
@@ -72,13 +72,13 @@ export class KubeStore {
 
   read(kind: KindInfo, namespace: string | undefined, name: string): KubeObject | undefined {
     const found = this.#ledger.objects.get(kind, namespace, name);
-    return found === undefined ? undefined : shown(found, kind);
+    return found === undefined ? undefined : viewOf(found, kind);
   }
 
   list(kind: KindInfo, selection: Selection = {}): KubeObject[] {
     return this.#ledger.objects
       .all(kind)
-      .map((found) => shown(found, kind))
+      .map((found) => viewOf(found, kind))
       .filter(selects(selection));
   }
 
@@ -100,14 +100,14 @@ export class KubeStore {
    * Server-side apply; creates a missing object. Throws 409 for a stale resourceVersion, and for a field manager
    * conflict unless forced.
    */
-  apply(kind: KindInfo, wished: KubeObject, by: Write & { force?: boolean }): KubeObject {
-    if (wished.metadata['managedFields'] !== undefined) throw badRequest('metadata.managedFields must be nil');
-    const { name, namespace } = wished.metadata;
+  apply(kind: KindInfo, desired: KubeObject, by: Write & { force?: boolean }): KubeObject {
+    if (desired.metadata['managedFields'] !== undefined) throw badRequest('metadata.managedFields must be nil');
+    const { name, namespace } = desired.metadata;
     const before = this.#ledger.objects.get(kind, namespace, name);
     const identity = { name, ...(kind.namespaced && namespace !== undefined ? { namespace } : {}) };
-    const live = before?.object ?? { apiVersion: wished.apiVersion, kind: wished.kind, metadata: identity };
-    mustBeLatest(kind, wished, live);
-    const { object, owners } = applyFields(live, partOf(kind, wished, by), before?.owners ?? [], {
+    const live = before?.object ?? { apiVersion: desired.apiVersion, kind: desired.kind, metadata: identity };
+    mustBeLatest(kind, desired, live);
+    const { object, owners } = applyFields(live, partOf(kind, desired, by), before?.owners ?? [], {
       manager: by.manager,
       operation: 'Apply',
       subresource: by.subresource ?? '',
@@ -153,16 +153,15 @@ export class KubeStore {
     return this.#store(kind, written, owners, by);
   }
 
-  #store(kind: KindInfo, wished: KubeObject, owners: Owners, by: Write): KubeObject {
-    const { name, namespace } = wished.metadata;
+  #store(kind: KindInfo, desired: KubeObject, owners: Owners, by: Write): KubeObject {
+    const { name, namespace } = desired.metadata;
     const isNew = this.#ledger.objects.get(kind, namespace, name) === undefined;
     if (isNew && kind.namespaced) this.#mustHaveNamespace(namespace);
-    const { what, object } = this.#ledger.write(kind, wished, owners, by.dryRun === true);
+    const { what, object } = this.#ledger.write(kind, desired, owners, by.dryRun === true);
     if (what === 'DELETED') this.#sweep(kind, name);
     if (kind.kind === 'CustomResourceDefinition') {
       if (what === 'ADDED') void this.#establish(kind, name);
-      if (what === 'MODIFIED' && this.#served.of(name) !== undefined)
-        this.#served.serve(name, kindsOfDefinition(object));
+      if (what === 'MODIFIED' && this.#served.of(name) !== undefined) this.#served.serve(name, kindsOfCrd(object));
     }
     return object;
   }
@@ -183,7 +182,7 @@ export class KubeStore {
     await clock.sleep(establishAfter, signal);
     const crd = this.read(kind, undefined, name);
     if (signal?.aborted === true || crd === undefined) return;
-    this.#served.serve(name, kindsOfDefinition(crd));
+    this.#served.serve(name, kindsOfCrd(crd));
     const status = establishedStatus(crd, this.#ledger.now);
     this.#update(kind, { ...crd, status }, { manager: 'kube-apiserver', subresource: 'status' });
   }

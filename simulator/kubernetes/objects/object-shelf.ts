@@ -13,7 +13,7 @@ export interface Stored {
 export const resourceOf = ({ group, kind }: Pick<KindInfo, 'group' | 'kind'>): string => `${group}/${kind}`;
 
 /** Indexes objects by kind, namespace and name. All versions of a kind share the same objects. */
-export class ObjectShelf {
+export class ObjectIndex {
   readonly #resources = new Map<string, Map<string, Stored>>();
 
   get(kind: KindInfo, namespace: string | undefined, name: string): Stored | undefined {
@@ -28,8 +28,8 @@ export class ObjectShelf {
   put(kind: KindInfo, stored: Stored): void {
     const { name, namespace } = stored.object.metadata;
     const resource = resourceOf(kind);
-    const shelf = this.#resources.get(resource) ?? new Map<string, Stored>();
-    this.#resources.set(resource, shelf.set(keyOf(kind, namespace, name), stored));
+    const byKey = this.#resources.get(resource) ?? new Map<string, Stored>();
+    this.#resources.set(resource, byKey.set(keyOf(kind, namespace, name), stored));
   }
 
   remove(kind: KindInfo, { object }: Stored): void {
@@ -44,7 +44,7 @@ export function stored(object: KubeObject, owners: Owners): Stored {
 }
 
 /** The object with the requested apiVersion. */
-export const shown = ({ view }: Stored, kind: KindInfo): KubeObject =>
+export const viewOf = ({ view }: Stored, kind: KindInfo): KubeObject =>
   view.apiVersion === apiVersionOf(kind) ? view : { ...view, apiVersion: apiVersionOf(kind) };
 
 const keyOf = (kind: KindInfo, namespace: string | undefined, name: string) =>

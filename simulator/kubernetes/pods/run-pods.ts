@@ -1,5 +1,5 @@
 import { digList, digText } from '../../../cluster/kube/kube-object.ts';
-import { carryOut } from '../../../node-agent/carry-out.ts';
+import { runNodeCommand } from '../../../node-agent/carry-out.ts';
 import { nodePrograms } from '../../node/node-programs.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import type { KubeStore } from '../objects/kube-store.ts';
@@ -36,7 +36,7 @@ async function runImage(node: TalosNode, container: unknown) {
   if (!/\/node-agent[:@]/.test(image)) return { exitCode: 127, printed: `image ${image} is not simulated` };
   const [order] = digList(container, 'args');
   try {
-    const answer = await carryOut(nodePrograms(node.host.disks), String(order));
+    const answer = await runNodeCommand(nodePrograms(node.host.disks), String(order));
     return { exitCode: 0, printed: `${JSON.stringify(answer)}\n` };
   } catch (thrown) {
     return { exitCode: 1, printed: `${JSON.stringify({ failed: String(thrown) })}\n` };

@@ -1,10 +1,10 @@
-export interface ServiceAnswer {
+export interface ServiceResponse {
   readonly status: number;
   readonly answer: object;
 }
 
 /** The program behind a Service. `path` has no leading slash. Returns `undefined` for an unknown path. */
-export type ServiceProgram = (method: string, path: string, body: string) => ServiceAnswer | undefined;
+export type ServiceProgram = (method: string, path: string, body: string) => ServiceResponse | undefined;
 
 /** The observable behavior of the pods in a simulated cluster. */
 export class Workloads {

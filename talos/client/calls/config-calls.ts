@@ -6,7 +6,7 @@ import type { TalosKeys } from '../../keys/talos-keys.ts';
 import type { CallOptions } from '../../wire/call-end.ts';
 import { callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
-import { talosGarbled, talosRefused } from '../../wire/talos-faults.ts';
+import { talosInvalidResponse, talosRefused } from '../../wire/talos-faults.ts';
 import { enumName } from '../resources/enum-name.ts';
 
 /**
@@ -69,7 +69,7 @@ export function configCalls(channel: GrpcChannel, { isMaintenance }: { isMainten
       );
       const [applied] = messages;
       if (applied === undefined)
-        throw talosGarbled({ at, call: 'ApplyConfiguration', reason: 'the response is empty' });
+        throw talosInvalidResponse({ at, call: 'ApplyConfiguration', reason: 'the response is empty' });
       return {
         mode: enumName(Mode, applied.mode, { at, call: 'ApplyConfiguration' }),
         details: redact(applied.modeDetails),
@@ -85,7 +85,7 @@ export function configCalls(channel: GrpcChannel, { isMaintenance }: { isMainten
       );
       const [made] = messages;
       if (made === undefined || made.key.length === 0) {
-        throw talosGarbled({ at, call: 'GenerateClientConfiguration', reason: 'the response has no key' });
+        throw talosInvalidResponse({ at, call: 'GenerateClientConfiguration', reason: 'the response has no key' });
       }
       const text = (bytes: Uint8Array) => Buffer.from(bytes).toString('utf8');
       return { ca: text(made.ca), cert: text(made.crt), key: text(made.key) };

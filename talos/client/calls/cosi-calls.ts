@@ -8,7 +8,7 @@ import { callServerStream, openServerStream } from '../../wire/grpc-stream.ts';
 import { type CosiEvent, decodeWatch } from '../resources/cosi-event.ts';
 import { type CosiResource, decodeResource, type ResourceKind } from '../resources/cosi-resource.ts';
 import { type FollowEvent, followResources } from '../resources/follow-resources.ts';
-import { takeTurn } from '../resources/share-turns.ts';
+import { throttleParsing } from '../resources/share-turns.ts';
 import { SpecCache } from '../resources/spec-cache.ts';
 
 /** Reads the machine's COSI resources. The role os:reader can read all that are not sensitive. */
@@ -53,7 +53,7 @@ export function cosiCalls(channel: GrpcChannel): CosiCalls {
       for (const { resource } of messages) {
         if (resource === undefined) continue;
         const text = resource.spec?.yamlSpec ?? '';
-        if (!specs.has(text)) await takeTurn(text.length);
+        if (!specs.has(text)) await throttleParsing(text.length);
         resources.push(decodeResource(resource, { at, call: 'List', specs }));
       }
       return resources;

@@ -5,7 +5,7 @@ import type { CallOptions } from '../../wire/call-end.ts';
 import { callClientStream, callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';
-import { talosGarbled } from '../../wire/talos-faults.ts';
+import { talosInvalidResponse } from '../../wire/talos-faults.ts';
 import { enumName } from '../resources/enum-name.ts';
 
 export interface EtcdMember {
@@ -78,7 +78,7 @@ export interface EtcdCalls {
 }
 
 /** etcd takes 14 s to report that it has no leader. */
-const leaderless = { deadline: seconds(20) };
+const noLeaderDeadline = { deadline: seconds(20) };
 
 export function etcdCalls(channel: GrpcChannel): EtcdCalls {
   const { at } = channel;
@@ -97,7 +97,7 @@ export function etcdCalls(channel: GrpcChannel): EtcdCalls {
         channel,
         machine.etcdMemberList,
         { queryLocal: local },
-        { ...(local ? leaderless : {}), ...options },
+        { ...(local ? noLeaderDeadline : {}), ...options },
       );
       return messages.flatMap(({ members }) =>
         members.map(({ id, hostname, peerUrls, clientUrls, isLearner }) => ({
@@ -112,7 +112,7 @@ export function etcdCalls(channel: GrpcChannel): EtcdCalls {
     async etcdStatus(options) {
       const { messages } = await callUnary(channel, machine.etcdStatus, {}, options);
       const status = messages[0]?.memberStatus;
-      if (status === undefined) throw talosGarbled({ at, call: 'EtcdStatus', reason: 'the response is empty' });
+      if (status === undefined) throw talosInvalidResponse({ at, call: 'EtcdStatus', reason: 'the response is empty' });
       return {
         memberId: status.memberId,
         ...(status.leader === 0n ? {} : { leader: status.leader }),
@@ -149,7 +149,7 @@ export function etcdCalls(channel: GrpcChannel): EtcdCalls {
       await callUnary(channel, machine.etcdDefragment, {}, { deadline: minutes(5), ...options });
     },
     async etcdDowngrade(request, options) {
-      const ask = () => {
+      const send = () => {
         switch (request.step) {
           case 'validate':
             return callUnary(channel, machine.etcdDowngradeValidate, { version: request.version }, options);
@@ -159,7 +159,7 @@ export function etcdCalls(channel: GrpcChannel): EtcdCalls {
             return callUnary(channel, machine.etcdDowngradeCancel, {}, options);
         }
       };
-      const { messages } = await ask();
+      const { messages } = await send();
       return messages[0]?.clusterDowngrade?.clusterVersion ?? '';
     },
     async *etcdSnapshot(options) {

@@ -35,23 +35,23 @@ export interface LogsRequest {
   readonly follow?: boolean;
 }
 
-type Pieces = AsyncGenerator<Uint8Array, void, undefined>;
+type Chunks = AsyncGenerator<Uint8Array, void, undefined>;
 
 /** Reads files and logs as chunks split at arbitrary points. Complete only if the iteration ends without a fault. */
 export interface FileCalls {
-  dmesg(request?: { follow?: boolean; onlyNew?: boolean }, options?: CallOptions): Pieces;
-  logs(request: LogsRequest, options?: CallOptions): Pieces;
-  readFile(path: string, options?: CallOptions): Pieces;
+  dmesg(request?: { follow?: boolean; onlyNew?: boolean }, options?: CallOptions): Chunks;
+  logs(request: LogsRequest, options?: CallOptions): Chunks;
+  readFile(path: string, options?: CallOptions): Chunks;
   listFiles(request: ListFilesRequest, options?: CallOptions): AsyncGenerator<FileEntry, void, undefined>;
   /** Streams a gzipped tar archive of everything under the path. */
-  copyOut(path: string, options?: CallOptions): Pieces;
+  copyOut(path: string, options?: CallOptions): Chunks;
 }
 
 export function fileCalls(channel: GrpcChannel): FileCalls {
   const machine = MachineService.method;
   return {
     dmesg: ({ follow = false, onlyNew = false } = {}, options) =>
-      piecesOf(openServerStream(channel, machine.dmesg, { follow, tail: onlyNew }, { ...options, isEndless: follow })),
+      chunksOf(openServerStream(channel, machine.dmesg, { follow, tail: onlyNew }, { ...options, isEndless: follow })),
     logs({ service, lastLines = -1, follow = false }, options) {
       const request = {
         namespace: 'system',
@@ -60,10 +60,10 @@ export function fileCalls(channel: GrpcChannel): FileCalls {
         follow,
         tailLines: lastLines,
       };
-      return piecesOf(openServerStream(channel, machine.logs, request, { ...options, isEndless: follow }));
+      return chunksOf(openServerStream(channel, machine.logs, request, { ...options, isEndless: follow }));
     },
-    readFile: (path, options) => piecesOf(openServerStream(channel, machine.read, { path }, options)),
-    copyOut: (rootPath, options) => piecesOf(openServerStream(channel, machine.copy, { rootPath }, options)),
+    readFile: (path, options) => chunksOf(openServerStream(channel, machine.read, { path }, options)),
+    copyOut: (rootPath, options) => chunksOf(openServerStream(channel, machine.copy, { rootPath }, options)),
     async *listFiles({ root, depth, types = [] }, options) {
       const request = {
         root,
@@ -86,7 +86,7 @@ export function fileCalls(channel: GrpcChannel): FileCalls {
   };
 }
 
-async function* piecesOf(messages: AsyncIterable<{ bytes: Uint8Array }>): Pieces {
+async function* chunksOf(messages: AsyncIterable<{ bytes: Uint8Array }>): Chunks {
   for await (const { bytes } of messages) {
     if (bytes.length > 0) yield bytes;
   }

@@ -6,7 +6,7 @@ import type { CallOptions } from '../../wire/call-end.ts';
 import { callClientStream, callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';
-import { talosStreamCut } from '../../wire/talos-faults.ts';
+import { talosStreamTruncated } from '../../wire/talos-faults.ts';
 import { type ContainerdInstance, containerdInstances } from '../containerd-instance.ts';
 import { enumName } from '../resources/enum-name.ts';
 
@@ -56,13 +56,13 @@ export function imageCalls(channel: GrpcChannel): ImageCalls {
   const machine = MachineService.method;
   return {
     images: (instance, options) =>
-      listed(openServerStream(channel, images.list, { containerd: containerdInstances[instance] }, options)),
+      collectImages(openServerStream(channel, images.list, { containerd: containerdInstances[instance] }, options)),
     async pullImage({ image, into, onProgress }, options) {
       const request = { containerd: containerdInstances[into], imageRef: image };
       let pulled: string | undefined;
       // A registry may be slow to respond.
-      const patient = { deadline: minutes(5), ...options };
-      for await (const { response } of openServerStream(channel, images.pull, request, patient)) {
+      const longDeadline = { deadline: minutes(5), ...options };
+      for await (const { response } of openServerStream(channel, images.pull, request, longDeadline)) {
         if (response.case === 'name') pulled = response.value;
         if (response.case !== 'pullProgress') continue;
         const { layerId: layer, progress } = response.value;
@@ -70,7 +70,8 @@ export function imageCalls(channel: GrpcChannel): ImageCalls {
         const status = enumName(LayerStatus, progress.status, { at, call: 'Pull' });
         onProgress?.({ layer, status, bytes: progress.offset, totalBytes: progress.total });
       }
-      if (pulled === undefined) throw talosStreamCut({ at, call: 'Pull', reason: 'the response has no image name' });
+      if (pulled === undefined)
+        throw talosStreamTruncated({ at, call: 'Pull', reason: 'the response has no image name' });
       return pulled;
     },
     async importImage({ archive, into }, options) {
@@ -86,7 +87,7 @@ export function imageCalls(channel: GrpcChannel): ImageCalls {
       await ensureUnary(channel, images.remove, request, options);
     },
     legacyImages: (instance, options) =>
-      listed(openServerStream(channel, machine.imageList, { namespace: namespaces[instance] }, options)),
+      collectImages(openServerStream(channel, machine.imageList, { namespace: namespaces[instance] }, options)),
     async legacyPullImage({ image, into }, options) {
       const request = { namespace: namespaces[into], reference: image };
       await callUnary(channel, machine.imagePull, request, { deadline: minutes(15), ...options });
@@ -94,5 +95,6 @@ export function imageCalls(channel: GrpcChannel): ImageCalls {
   };
 }
 
-const listed = (messages: AsyncIterable<{ name: string; digest: string; size: bigint }>): Promise<StoredImage[]> =>
-  Array.fromAsync(messages, ({ name, digest, size }) => ({ name, digest, sizeBytes: size }));
+const collectImages = (
+  messages: AsyncIterable<{ name: string; digest: string; size: bigint }>,
+): Promise<StoredImage[]> => Array.fromAsync(messages, ({ name, digest, size }) => ({ name, digest, sizeBytes: size }));

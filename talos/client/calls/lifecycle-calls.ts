@@ -3,7 +3,7 @@ import { LifecycleService, type LifecycleServiceInstallProgress } from '../../ge
 import type { CallOptions } from '../../wire/call-end.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';
-import { talosInstallerFailed, talosStreamCut } from '../../wire/talos-faults.ts';
+import { talosInstallerFailed, talosStreamTruncated } from '../../wire/talos-faults.ts';
 import { type ContainerdInstance, containerdInstances } from '../containerd-instance.ts';
 import { LineSplitter } from '../line-splitter.ts';
 
@@ -35,22 +35,22 @@ export function lifecycleCalls(channel: GrpcChannel): LifecycleCalls {
     source: { imageName: image },
   });
   // An installer that writes to a slow disk can be silent for a long time.
-  const patient = (options?: CallOptions) => ({ deadline: minutes(5), ...options });
+  const withLongDeadline = (options?: CallOptions) => ({ deadline: minutes(5), ...options });
   return {
     lifecycleInstall({ disk, ...request }, options) {
       const sent = { ...sourceOf(request), destination: { disk } };
-      const messages = openServerStream(channel, lifecycle.install, sent, patient(options));
+      const messages = openServerStream(channel, lifecycle.install, sent, withLongDeadline(options));
       return watchInstaller(messages, request, { at, call: 'Install' });
     },
     lifecycleUpgrade(request, options) {
-      const messages = openServerStream(channel, lifecycle.upgrade, sourceOf(request), patient(options));
+      const messages = openServerStream(channel, lifecycle.upgrade, sourceOf(request), withLongDeadline(options));
       return watchInstaller(messages, request, { at, call: 'Upgrade' });
     },
   };
 }
 
 /** Number of trailing output lines that a fault quotes. */
-const quoted = 5;
+const quotedLineCount = 5;
 
 /** Follows the installer to its exit code. The gRPC status is OK even if the installer failed. */
 async function watchInstaller(
@@ -61,7 +61,7 @@ async function watchInstaller(
   const last: string[] = [];
   const lines = new LineSplitter((line) => {
     last.push(line);
-    if (last.length > quoted) last.shift();
+    if (last.length > quotedLineCount) last.shift();
     onLine?.(line);
   });
   let exitCode: number | undefined;
@@ -70,6 +70,6 @@ async function watchInstaller(
     if (progress?.response.case === 'exitCode') exitCode = progress.response.value;
   }
   lines.end();
-  if (exitCode === undefined) throw talosStreamCut({ ...about, reason: 'the installer reported no exit code' });
+  if (exitCode === undefined) throw talosStreamTruncated({ ...about, reason: 'the installer reported no exit code' });
   if (exitCode !== 0) throw talosInstallerFailed({ ...about, exitCode, output: last.join(' / ') });
 }

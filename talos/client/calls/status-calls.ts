@@ -6,7 +6,7 @@ import type { CallOptions } from '../../wire/call-end.ts';
 import { callUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { callServerStream } from '../../wire/grpc-stream.ts';
-import { talosGarbled } from '../../wire/talos-faults.ts';
+import { talosInvalidResponse } from '../../wire/talos-faults.ts';
 import { extractKubeconfig } from '../kubeconfig-archive.ts';
 
 export interface TalosService {
@@ -66,7 +66,7 @@ export function statusCalls(channel: GrpcChannel): StatusCalls {
       const { messages } = await callUnary(channel, machine.version, {}, options);
       const [message] = messages;
       if (message?.version === undefined)
-        throw talosGarbled({ at, call: 'Version', reason: 'the response has no version' });
+        throw talosInvalidResponse({ at, call: 'Version', reason: 'the response has no version' });
       const { version, platform } = message;
       return { tag: version.tag, arch: version.arch, platform: platform?.name ?? '' };
     },
@@ -74,21 +74,21 @@ export function statusCalls(channel: GrpcChannel): StatusCalls {
       const pieces = await callServerStream(channel, machine.kubeconfig, {}, options);
       const kubeconfig = extractKubeconfig(Buffer.concat(pieces.map(({ bytes }) => bytes)));
       if (kubeconfig !== undefined) return kubeconfig;
-      throw talosGarbled({ at, call: 'Kubeconfig', reason: 'the archive contains no file' });
+      throw talosInvalidResponse({ at, call: 'Kubeconfig', reason: 'the archive contains no file' });
     },
     async time(server, options) {
       const { messages } = await (server === undefined
         ? callUnary(channel, TimeService.method.time, {}, options)
         : callUnary(channel, TimeService.method.timeCheck, { server }, options));
-      const [told] = messages;
-      if (told?.localtime === undefined || told.remotetime === undefined) {
-        throw talosGarbled({ at, call: 'Time', reason: 'the response has no time' });
+      const [response] = messages;
+      if (response?.localtime === undefined || response.remotetime === undefined) {
+        throw talosInvalidResponse({ at, call: 'Time', reason: 'the response has no time' });
       }
-      const ahead = nanoseconds(told.localtime) - nanoseconds(told.remotetime);
+      const ahead = nanoseconds(response.localtime) - nanoseconds(response.remotetime);
       return {
-        server: told.server,
+        server: response.server,
         ahead: millis(Number(ahead) / 1e6),
-        local: Number(nanoseconds(told.localtime)) / 1e6,
+        local: Number(nanoseconds(response.localtime)) / 1e6,
       };
     },
   };

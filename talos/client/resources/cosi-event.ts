@@ -1,6 +1,6 @@
 import type { Resource } from '../../gen/cosi/resource/resource_pb.ts';
 import { EventType, type WatchResponse } from '../../gen/cosi/resource/state_pb.ts';
-import { talosFailed, talosGarbled } from '../../wire/talos-faults.ts';
+import { talosFailed, talosInvalidResponse } from '../../wire/talos-faults.ts';
 import { type CosiContext, type CosiResource, decodeResource } from './cosi-resource.ts';
 import { enumName } from './enum-name.ts';
 
@@ -39,6 +39,6 @@ export function decodeWatch({ event }: WatchResponse, context: CosiContext): Cos
 
 function decode(resource: Resource | undefined, context: CosiContext): CosiResource {
   if (resource === undefined)
-    throw talosGarbled({ at: context.at, call: context.call, reason: 'a watch event has no resource' });
+    throw talosInvalidResponse({ at: context.at, call: context.call, reason: 'a watch event has no resource' });
   return decodeResource(resource, context);
 }

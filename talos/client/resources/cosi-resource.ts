@@ -1,6 +1,6 @@
 import { type Timestamp, timestampDate } from '@bufbuild/protobuf/wkt';
 import type { Resource } from '../../gen/cosi/resource/resource_pb.ts';
-import { talosGarbled } from '../../wire/talos-faults.ts';
+import { talosInvalidResponse } from '../../wire/talos-faults.ts';
 import type { SpecCache } from './spec-cache.ts';
 
 /** Identifies a resource type by its Talos names, such as `Disks.block.talos.dev` in namespace `runtime`. */
@@ -40,7 +40,7 @@ export function decodeResource({ metadata, spec }: Resource, { at, call, specs }
       spec: specs.parse(spec?.yamlSpec ?? ''),
     };
   } catch {
-    throw talosGarbled({ at, call, reason: `${metadata?.type ?? 'a resource'} is malformed` });
+    throw talosInvalidResponse({ at, call, reason: `${metadata?.type ?? 'a resource'} is malformed` });
   }
 }
 

@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type BlockDevice, contentsOf, type DiscoveredVolume, leftoversOn, renderContent } from './disk-signatures.ts';
+import {
+  type BlockDevice,
+  type DiscoveredVolume,
+  diskContentsOf,
+  leftoversOn,
+  renderContent,
+} from './disk-signatures.ts';
 
 const signaturesOn = (disk: string, volumes: readonly DiscoveredVolume[], devices: readonly BlockDevice[]) =>
-  contentsOf(disk, volumes, devices)?.map((content) => renderContent(disk, content));
+  diskContentsOf(disk, volumes, devices)?.map((content) => renderContent(disk, content));
 
-describe('contentsOf', () => {
+describe('diskContentsOf', () => {
   const volumes = [
     { id: 'sda', name: 'gpt' },
     { id: 'sda10', name: '', parent: 'sda' },
@@ -49,7 +55,7 @@ describe('disk content kinds', () => {
     ['talosmeta', 'talos'],
     ['a format from a later Talos version', 'other'],
   ])('%s is %s', (name, kind) => {
-    expect(contentsOf('sda', [{ id: 'sda', name }], [])).toEqual([{ kind, on: 'sda', format: name }]);
+    expect(diskContentsOf('sda', [{ id: 'sda', name }], [])).toEqual([{ kind, on: 'sda', format: name }]);
   });
 
   it.each([
@@ -62,7 +68,7 @@ describe('disk content kinds', () => {
       { id: 'sda', secondaries: [] },
       { id: 'sda1', parent: 'sda', secondaries: [user] },
     ];
-    const contents = contentsOf('sda', [{ id: 'sda', name: '' }], devices);
+    const contents = diskContentsOf('sda', [{ id: 'sda', name: '' }], devices);
     expect(contents).toEqual([
       { kind: 'unknown', on: 'sda1' },
       { kind, on: 'sda1', user },

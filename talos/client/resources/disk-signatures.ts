@@ -27,7 +27,7 @@ const byName = new Intl.Collator('en', { numeric: true });
  * has not been probed. Talos detects only GPT partitions and about a dozen formats, so partitions and holders that only
  * the kernel knows count too: a disk with an old MBR is not blank.
  */
-export function contentsOf(
+export function diskContentsOf(
   disk: string,
   volumes: readonly DiscoveredVolume[],
   devices: readonly BlockDevice[],
@@ -43,7 +43,7 @@ export function contentsOf(
   const users = devices
     .filter(({ id, parent }) => id === disk || parent === disk)
     .flatMap(({ id, secondaries }) =>
-      secondaries.map((user): DiskContent => ({ kind: kindOfUser(user), on: id, user })),
+      secondaries.map((user): DiskContent => ({ kind: kindOfHolder(user), on: id, user })),
     );
   return [
     ...whole.map(({ id, name }): DiskContent => ({ kind: kindOfFormat(name), on: id, format: name })),
@@ -105,14 +105,14 @@ function kindOfFormat(format: string): DiskContent['kind'] {
 }
 
 /** Classifies a holder device by its kernel name. */
-function kindOfUser(user: string): DiskContent['kind'] {
+function kindOfHolder(user: string): DiskContent['kind'] {
   if (/^md(\d|_)/.test(user)) return 'md';
   if (/^drbd\d/.test(user)) return 'drbd';
   if (/^dm-\d/.test(user)) return 'device-mapper';
   return 'other';
 }
 
-const purposes: Readonly<Record<string, Leftover['mayHold']>> = {
+const talosLabels: Readonly<Record<string, Leftover['mayHold']>> = {
   META: 'metadata',
   STATE: 'machine config',
   EPHEMERAL: 'etcd and containers',
@@ -120,7 +120,7 @@ const purposes: Readonly<Record<string, Leftover['mayHold']>> = {
   IMAGECACHE: 'images',
 };
 /** Labels that other systems use too. CRI, KUBELET and LOG can be separate partitions since Talos 1.14. */
-const sharedNames: Readonly<Record<string, Leftover['mayHold']>> = {
+const ambiguousLabels: Readonly<Record<string, Leftover['mayHold']>> = {
   EFI: 'boot files',
   BIOS: 'boot files',
   BOOT: 'boot files',
@@ -136,11 +136,11 @@ const sharedNames: Readonly<Record<string, Leftover['mayHold']>> = {
  */
 export function leftoversOn(disk: string, contents: readonly DiskContent[]): readonly Leftover[] {
   const labelled = contents.flatMap(({ on, label }) => (label === undefined ? [] : [{ on, label }]));
-  const isTalos = labelled.some(({ label }) => purposes[label] !== undefined);
+  const isTalos = labelled.some(({ label }) => talosLabels[label] !== undefined);
   return labelled.flatMap(({ on, label }): Leftover[] => {
     const mayHold =
-      purposes[label] ??
-      (isTalos ? sharedNames[label] : undefined) ??
+      talosLabels[label] ??
+      (isTalos ? ambiguousLabels[label] : undefined) ??
       (/^[ursex]-./.test(label) ? 'user data' : undefined);
     return mayHold === undefined ? [] : [{ disk, partition: on, label, mayHold }];
   });

@@ -1,4 +1,4 @@
-import { talosGarbled } from '../../wire/talos-faults.ts';
+import { talosInvalidResponse } from '../../wire/talos-faults.ts';
 
 /** Returns the name of a protobuf enum value. Throws `talos/garbled` if no supported Talos version defines it. */
 export function enumName<Names extends Readonly<Record<string, number>>>(
@@ -9,5 +9,5 @@ export function enumName<Names extends Readonly<Record<string, number>>>(
   const found = Object.entries(names).find(([, number]) => number === value);
   if (found !== undefined) return found[0];
   const known = Object.keys(names).join(', ');
-  throw talosGarbled({ ...about, reason: `unknown enum value ${value} (expected one of ${known})` });
+  throw talosInvalidResponse({ ...about, reason: `unknown enum value ${value} (expected one of ${known})` });
 }

@@ -14,7 +14,7 @@ export type FollowEvent =
   | { readonly type: 'not-supported' };
 
 /** Delay before reconnecting. */
-const pause = seconds(2);
+const reconnectDelay = seconds(2);
 
 /** Implements `cosiFollow`: restarts the watch after each interruption and diffs it against the known state. */
 export async function* followResources(
@@ -22,9 +22,9 @@ export async function* followResources(
   { clock, signal }: { clock: Pick<Clock, 'sleep'>; signal: AbortSignal },
 ): AsyncGenerator<FollowEvent, void, undefined> {
   const known = new Map<string, string>();
-  const isOver = () => signal.aborted;
-  while (!isOver()) {
-    const toldAnew = new Set<string>();
+  const isAborted = () => signal.aborted;
+  while (!isAborted()) {
+    const seenInWatch = new Set<string>();
     let isBootstrapped = false;
     try {
       for await (const event of watch({ signal })) {
@@ -33,20 +33,20 @@ export async function* followResources(
           case 'updated': {
             const { resource } = event;
             const before = known.get(resource.id);
-            toldAnew.add(resource.id);
-            known.set(resource.id, markOf(resource));
+            seenInWatch.add(resource.id);
+            known.set(resource.id, revisionOf(resource));
             if (before === undefined) yield { type: 'created', resource };
-            else if (before !== markOf(resource)) yield { type: 'updated', resource };
+            else if (before !== revisionOf(resource)) yield { type: 'updated', resource };
             break;
           }
           case 'destroyed':
-            toldAnew.delete(event.id);
+            seenInWatch.delete(event.id);
             if (known.delete(event.id)) yield event;
             break;
           case 'bootstrapped':
             isBootstrapped = true;
             for (const id of known.keys()) {
-              if (toldAnew.has(id)) continue;
+              if (seenInWatch.has(id)) continue;
               known.delete(id);
               yield { type: 'destroyed', id };
             }
@@ -54,7 +54,7 @@ export async function* followResources(
             break;
         }
       }
-      if (isOver()) return;
+      if (isAborted()) return;
       yield {
         type: 'interrupted',
         reason: isBootstrapped
@@ -62,7 +62,7 @@ export async function* followResources(
           : 'the watch closed before the initial list was complete',
       };
     } catch (thrown) {
-      if (isOver()) return;
+      if (isAborted()) return;
       const fault = faultFrom(thrown);
       if (fault.code === 'talos/not-supported') {
         yield { type: 'not-supported' };
@@ -71,9 +71,9 @@ export async function* followResources(
       if (fault.kind !== 'environment') throw fault;
       yield { type: 'interrupted', reason: fault.message };
     }
-    await clock.sleep(pause, signal);
+    await clock.sleep(reconnectDelay, signal);
   }
 }
 
 /** Identifies a resource revision. Versions restart at 1 on each boot, so the creation time is included. */
-const markOf = ({ version, created, phase }: CosiResource): string => `${created} ${version} ${phase}`;
+const revisionOf = ({ version, created, phase }: CosiResource): string => `${created} ${version} ${phase}`;

@@ -15,7 +15,7 @@ export interface TypedKind<Spec extends z.ZodType = z.ZodType> extends ResourceK
 
 const text = z.string().min(1).optional().catch(undefined);
 const flag = z.boolean().catch(false);
-const maybe = z.boolean().optional().catch(undefined);
+const optionalFlag = z.boolean().optional().catch(undefined);
 const count = z.int().nonnegative().catch(0);
 const texts = z.array(z.string()).catch([]);
 const labels = z.record(z.string(), z.string()).catch({});
@@ -32,7 +32,7 @@ const kind = <Spec extends z.ZodType>(
   spec: Spec,
   more: Pick<TypedKind, 'since' | 'sensitive'> = {},
 ): TypedKind<Spec> => ({ namespace, type: `${type}.talos.dev`, spec, ...more });
-const late = { since: '1.14' } as const;
+const since114 = { since: '1.14' } as const;
 const secret = { sensitive: true } as const;
 
 /** The API server port of a control plane member. */
@@ -219,7 +219,7 @@ export const resourceKinds = {
   securityStates: kind(
     'runtime',
     'SecurityStates',
-    z.object({ secureBoot: maybe, bootedWithUKI: maybe, selinuxState: text }),
+    z.object({ secureBoot: optionalFlag, bootedWithUKI: optionalFlag, selinuxState: text }),
   ),
   /** The entry named `schematic` is not an extension: its version is the ID of the booted schematic. */
   extensionStatuses: kind(
@@ -250,7 +250,7 @@ export const resourceKinds = {
     'runtime',
     'KernelModuleStatuses.runtime',
     z.object({ type: text, state: text, dependencies: texts }),
-    late,
+    since114,
   ),
   lldpNeighbors: kind(
     'network',
@@ -258,18 +258,18 @@ export const resourceKinds = {
     z.object({ neighbors: z.array(z.object({ chassisID: text, systemName: text, portID: text })).catch([]) }),
     { since: '1.15' },
   ),
-  bootIds: kind('runtime', 'BootIDs.runtime', z.object({ bootID: text }), late),
+  bootIds: kind('runtime', 'BootIDs.runtime', z.object({ bootID: text }), since114),
   imageFactorySchematics: kind(
     'runtime',
     'ImageFactorySchematics.runtime',
     z.object({ schematicId: text, flavor: text, apiUrl: text }),
-    late,
+    since114,
   ),
   unattendedInstallStatuses: kind(
     'runtime',
     'UnattendedInstallStatuses.runtime',
     z.object({ image: text, phase: text, error: text }),
-    late,
+    since114,
   ),
   diagnostics: kind('runtime', 'Diagnostics.runtime', z.object({ message: text, details: texts })),
   bootedEntries: kind('runtime', 'BootedEntries', z.object({ bootedEntry: text })),

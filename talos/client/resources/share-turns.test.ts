@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { takeTurn } from './share-turns.ts';
+import { throttleParsing } from './share-turns.ts';
 
 const kibibyte = 1024;
 
@@ -13,7 +13,7 @@ it('yields to the event loop after 16 KiB or one message, however many machines 
   setImmediate(others);
   const read = async (sizes: readonly number[]) => {
     for (const size of sizes) {
-      await takeTurn(size * kibibyte);
+      await throttleParsing(size * kibibyte);
       parsedIn.set(turn, (parsedIn.get(turn) ?? 0) + size);
     }
   };

@@ -2,7 +2,7 @@ import { CORE_SCHEMA, load } from 'js-yaml';
 
 /** Far more than the number of resources that one machine has at a time. */
 const generationSize = 500;
-const longestKept = 4096;
+const maxCachedLength = 4096;
 
 /**
  * Caches the parsed resource specs of one connection. Repeated reads mostly return the same text, and YAML parsing
@@ -21,7 +21,7 @@ export class SpecCache {
   parse(text: string): unknown {
     if (this.#young.has(text)) return this.#young.get(text);
     const parsed = this.#old.has(text) ? this.#old.get(text) : freeze(parse(text));
-    if (text.length > longestKept) return parsed;
+    if (text.length > maxCachedLength) return parsed;
     if (this.#young.size >= generationSize) [this.#young, this.#old] = [new Map<string, unknown>(), this.#young];
     this.#young.set(text, parsed);
     return parsed;

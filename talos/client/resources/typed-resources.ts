@@ -4,7 +4,7 @@ import type { CosiCalls } from '../calls/cosi-calls.ts';
 import { listIfSupported } from '../list-if-supported.ts';
 import type { CosiResource } from './cosi-resource.ts';
 import type { TypedKind } from './resource-kinds.ts';
-import { takeTurn } from './share-turns.ts';
+import { throttleParsing } from './share-turns.ts';
 
 export type TypedResource<Spec> = CosiResource & { readonly spec: Spec };
 
@@ -18,7 +18,7 @@ export type TypedList<Spec> =
   | { readonly kind: 'not-supported' };
 
 /** Validating one resource costs about as much as parsing this many bytes. */
-const bytesOfCheck = 512;
+const validationCostBytes = 512;
 
 /** Lists and validates all resources of a type, including those that are tearing down (see `phase`). */
 export async function listTyped<Spec extends z.ZodType>(
@@ -31,7 +31,7 @@ export async function listTyped<Spec extends z.ZodType>(
   const resources: TypedResource<z.output<Spec>>[] = [];
   const unreadable: string[] = [];
   for (const resource of listed.resources) {
-    await takeTurn(bytesOfCheck);
+    await throttleParsing(validationCostBytes);
     const parsed = kind.spec.safeParse(resource.spec);
     if (parsed.success) {
       resources.push({ ...resource, spec: parsed.data });

@@ -1,5 +1,5 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { hasSince, type TalosContract } from '../../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { encodePair, encodePem } from '../../keys/certificates/pem-base64.ts';
 import type { TalosSecrets } from '../../keys/secrets/talos-secrets.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
@@ -40,9 +40,9 @@ export function controlPlaneClusterConfig(contract: TalosContract, request: Mach
     serviceAccount: { key: encodePem(secrets.serviceAccountKey) },
     apiServer: {
       image: images.apiServer,
-      certSANs: apiServerNames(spec),
+      certSANs: apiServerSans(spec),
       // Talos 1.12 and later omit it, because Kubernetes removed PodSecurityPolicy.
-      ...(hasSince(contract, 'v1.12') ? {} : { disablePodSecurityPolicy: true }),
+      ...(isContractAtLeast(contract, 'v1.12') ? {} : { disablePodSecurityPolicy: true }),
       admissionControl: [{ name: 'PodSecurity', configuration: podSecurity }],
       auditPolicy,
     },
@@ -63,7 +63,7 @@ export const etcdConfig = ({ spec, machine, secrets }: MachineConfigRequest) => 
 export const clusterEndpoint = ({ network }: RackSpec): string => `https://${network.vip}:6443`;
 
 /** SANs of the API server certificate. 127.0.0.1 is for KubePrism, each node's load balancer for the API servers. */
-export const apiServerNames = ({ network, machines }: RackSpec): string[] => [
+export const apiServerSans = ({ network, machines }: RackSpec): string[] => [
   network.vip,
   ...machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
   '127.0.0.1',

@@ -24,6 +24,6 @@ export const authentication = {
 };
 
 /** Omitted on control planes that run workloads, which load balancers must be able to reach. */
-export const withoutLoadBalancers = { 'node.kubernetes.io/exclude-from-external-load-balancers': '' };
+export const excludeFromLoadBalancers = { 'node.kubernetes.io/exclude-from-external-load-balancers': '' };
 
 export const kubePrismPort = 7445;

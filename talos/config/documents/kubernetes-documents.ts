@@ -1,16 +1,16 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { hasSince, type TalosContract } from '../../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import type { CertificateAndKey } from '../../keys/certificates/certificate.ts';
 import type { TalosSecrets } from '../../keys/secrets/talos-secrets.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
-import { apiServerNames, clusterEndpoint, kubeletSubnets } from './cluster-config.ts';
+import { apiServerSans, clusterEndpoint, kubeletSubnets } from './cluster-config.ts';
 import {
   auditPolicy,
   authentication,
+  excludeFromLoadBalancers,
   kubePrismPort,
   podSecurity,
-  withoutLoadBalancers,
 } from './kubernetes-defaults.ts';
 import { kubernetesImages } from './kubernetes-images.ts';
 import { failureDomainLabels } from './node-labels.ts';
@@ -24,7 +24,7 @@ export function kubernetesDocuments(contract: TalosContract, request: MachineCon
     configDocument(contract, 'KubeClusterConfig', { clusterName: name, endpoint: clusterEndpoint(spec) }),
     configDocument(contract, 'KubeNodeConfig', {
       nodeIP: { validSubnets: kubeletSubnets(spec) },
-      ...nodeMarks(request),
+      ...nodeLabelsAndTaints(request),
     }),
     configDocument(contract, 'KubeletConfig', {
       image: kubernetesImages(kubernetes.version).kubelet,
@@ -43,24 +43,24 @@ export function kubernetesDocuments(contract: TalosContract, request: MachineCon
     ),
     configDocument(contract, 'KubePrismConfig', {
       port: kubePrismPort,
-      ...(hasSince(contract, 'v1.15') ? { readinessCheck: true } : {}),
+      ...(isContractAtLeast(contract, 'v1.15') ? { readinessCheck: true } : {}),
     }),
     ...(isControlPlane ? controlPlaneDocuments(contract, spec, secrets) : []),
   ];
 }
 
-function nodeMarks({ spec, machine }: MachineConfigRequest) {
+function nodeLabelsAndTaints({ spec, machine }: MachineConfigRequest) {
   const role = 'node-role.kubernetes.io/control-plane';
   const isControlPlane = machine.role === 'controlplane';
-  const isKept = isControlPlane && !spec.cluster.scheduleOnControlPlanes;
+  const isDedicated = isControlPlane && !spec.cluster.scheduleOnControlPlanes;
   const labels = {
     ...(isControlPlane ? { [role]: '' } : {}),
-    ...(isKept ? withoutLoadBalancers : {}),
+    ...(isDedicated ? excludeFromLoadBalancers : {}),
     ...failureDomainLabels(machine),
   };
   return {
     ...(Object.keys(labels).length === 0 ? {} : { labels }),
-    ...(isKept ? { taints: { [role]: 'NoSchedule' } } : {}),
+    ...(isDedicated ? { taints: { [role]: 'NoSchedule' } } : {}),
   };
 }
 
@@ -78,7 +78,7 @@ function controlPlaneDocuments(contract: TalosContract, spec: RackSpec, secrets:
     configDocument(contract, 'KubeServiceAccountConfig', {
       issuer: { privateKey: secrets.serviceAccountKey, issuerURL: clusterEndpoint(spec) },
     }),
-    configDocument(contract, 'KubeAPIServerConfig', { image: images.apiServer, certExtraSANs: apiServerNames(spec) }),
+    configDocument(contract, 'KubeAPIServerConfig', { image: images.apiServer, certExtraSANs: apiServerSans(spec) }),
     configDocument(contract, 'KubeControllerManagerConfig', { image: images.controllerManager }),
     configDocument(contract, 'KubeSchedulerConfig', { image: images.scheduler, config: {} }),
     // An externally installed CNI also replaces kube-proxy.

@@ -1,11 +1,11 @@
 import { installDiskSelector } from '../../document/install-disk-selector.ts';
-import { hasSince, type TalosContract } from '../../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import type { PlainDocument } from '../../document-builder/config-document.ts';
 import { encodePem } from '../../keys/certificates/pem-base64.ts';
 import { installerImage } from '../installer-image.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 import { clusterConfig, controlPlaneClusterConfig, etcdConfig, kubeletSubnets } from './cluster-config.ts';
-import { kubePrismPort, withoutLoadBalancers } from './kubernetes-defaults.ts';
+import { excludeFromLoadBalancers, kubePrismPort } from './kubernetes-defaults.ts';
 import { kubernetesImages } from './kubernetes-images.ts';
 import { networkSections } from './network-documents.ts';
 import { failureDomainLabels } from './node-labels.ts';
@@ -23,7 +23,7 @@ export function mainDocument(contract: TalosContract, request: MachineConfigRequ
     certSANs: [machine.address],
   };
   const head = { version: 'v1alpha1', debug: false, persist: true };
-  if (hasSince(contract, 'v1.14')) {
+  if (isContractAtLeast(contract, 'v1.14')) {
     return {
       ...head,
       machine: { ...identity, features: { diskQuotaSupport: true } },
@@ -40,9 +40,9 @@ export function mainDocument(contract: TalosContract, request: MachineConfigRequ
 /** The `machine` sections that became separate documents in Talos 1.14. */
 function machineSections(contract: TalosContract, request: MachineConfigRequest) {
   const { spec, machine, installDisk } = request;
-  const hasDocuments = hasSince(contract, 'v1.12');
-  const isKept = machine.role === 'controlplane' && !spec.cluster.scheduleOnControlPlanes;
-  const labels = { ...(isKept ? withoutLoadBalancers : {}), ...failureDomainLabels(machine) };
+  const hasDocuments = isContractAtLeast(contract, 'v1.12');
+  const isDedicated = machine.role === 'controlplane' && !spec.cluster.scheduleOnControlPlanes;
+  const labels = { ...(isDedicated ? excludeFromLoadBalancers : {}), ...failureDomainLabels(machine) };
   return {
     kubelet: {
       image: kubernetesImages(spec.kubernetes.version).kubelet,

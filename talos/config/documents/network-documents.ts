@@ -1,10 +1,10 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { hasSince, type TalosContract } from '../../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 import { legacyInterfaces } from './legacy-interfaces.ts';
 import { linkDocuments } from './link-documents.ts';
-import { ownProbe } from './own-probe.ts';
+import { connectivityProbe } from './own-probe.ts';
 import { planLinks } from './plan-links.ts';
 import { mirrorDocuments } from './registry-mirrors.ts';
 
@@ -21,7 +21,7 @@ export function networkDocuments(contract: TalosContract, request: MachineConfig
     ...links.flatMap(({ name, vip }) =>
       vip === undefined ? [] : [configDocument(contract, 'Layer2VIPConfig', { name: vip, link: name })],
     ),
-    ...ownProbe(spec, machine),
+    ...connectivityProbe(spec, machine),
     ...mirrorDocuments(contract, spec),
   ];
 }
@@ -36,14 +36,14 @@ export function networkSections(request: MachineConfigRequest) {
       interfaces: legacyInterfaces(planLinks(request)),
       ...(nameservers.length === 0 ? {} : { nameservers }),
     },
-    time: timeServers.length === 0 ? { bootTimeout: bootWithoutTime } : { servers: timeServers },
+    time: timeServers.length === 0 ? { bootTimeout: timeSyncBootTimeout } : { servers: timeServers },
   };
 }
 
 function resolver(contract: TalosContract, addresses: readonly string[]): PlainDocument[] {
   const nameservers = addresses.map((address) => ({ address }));
   // Before 1.14, host DNS is configured under `machine.features` in the main document.
-  const hostDNS = hasSince(contract, 'v1.14') ? { enabled: true, forwardKubeDNSToHost: true } : undefined;
+  const hostDNS = isContractAtLeast(contract, 'v1.14') ? { enabled: true, forwardKubeDNSToHost: true } : undefined;
   if (nameservers.length === 0 && hostDNS === undefined) return [];
   return [
     configDocument(contract, 'ResolverConfig', {
@@ -56,7 +56,7 @@ function resolver(contract: TalosContract, addresses: readonly string[]): PlainD
 /** Without NTP servers Talos uses a public one, so a boot timeout is set to let an offline rack boot. */
 const timeSync = ({ network: { timeServers } }: RackSpec) => ({
   enabled: true,
-  ...(timeServers.length === 0 ? { bootTimeout: bootWithoutTime } : { ntp: { servers: timeServers } }),
+  ...(timeServers.length === 0 ? { bootTimeout: timeSyncBootTimeout } : { ntp: { servers: timeServers } }),
 });
 
-const bootWithoutTime = '2m0s';
+const timeSyncBootTimeout = '2m0s';

@@ -6,14 +6,14 @@ import { placeholderRequest } from '../placeholder-request.ts';
 import { renderMachineConfig } from '../render-machine-config.ts';
 
 /** What Talos itself provides that a platform may also provide. */
-export interface OwnParts {
+export interface BuiltInComponents {
   readonly hasPodNetwork: boolean;
   readonly hasProxy: boolean;
   readonly files: readonly { readonly path: string; readonly content: string }[];
 }
 
 /** Reads the built-in components from a machine's patched config. Throws `talos/patch-refused`. */
-export function ownParts(spec: RackSpec, machine: MachineSpec): OwnParts {
+export function builtInComponents(spec: RackSpec, machine: MachineSpec): BuiltInComponents {
   const { documents } = parseDocuments(renderMachineConfig(placeholderRequest(spec, machine)));
   const at = (kind: string, ...path: string[]) => {
     const root = documents.find((one) => one.kind === kind)?.root;

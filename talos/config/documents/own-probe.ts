@@ -1,5 +1,5 @@
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { contractOf, hasSince } from '../../document/talos-contract.ts';
+import { contractOf, isContractAtLeast } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 
 /**
@@ -8,8 +8,8 @@ import { configDocument, type PlainDocument } from '../../document-builder/confi
  * nothing outside is reachable and readiness must not depend on another machine. Talos before 1.13 has no probe
  * documents.
  */
-export const ownProbe = (spec: RackSpec, { address }: MachineSpec): PlainDocument[] =>
-  spec.network.gateway === undefined && isEverConnected(spec)
+export const connectivityProbe = (spec: RackSpec, { address }: MachineSpec): PlainDocument[] =>
+  spec.network.gateway === undefined && canReportConnectivity(spec)
     ? [
         configDocument(contractOf(spec.talos.version), 'TCPProbeConfig', {
           name: 'own-api',
@@ -20,5 +20,5 @@ export const ownProbe = (spec: RackSpec, { address }: MachineSpec): PlainDocumen
     : [];
 
 /** Whether the Talos connectivity condition can ever be met in this rack. */
-export const isEverConnected = ({ network, talos }: RackSpec): boolean =>
-  network.gateway !== undefined || hasSince(contractOf(talos.version), 'v1.13');
+export const canReportConnectivity = ({ network, talos }: RackSpec): boolean =>
+  network.gateway !== undefined || isContractAtLeast(contractOf(talos.version), 'v1.13');

@@ -49,33 +49,33 @@ export function planLinks({ spec, machine, link, members = [], ports = [] }: Mac
           { ...base, ...withoutAddress },
           { ...onBase(vlan), mtu, ...address },
         ]),
-    ...vlans.map(({ id, ...rest }) => ({ ...onBase(id), ...ownAddress(rest) })),
-    ...links.map((rest, at) => ({ kind: 'physical' as const, name: ports[at] ?? '', ...ownAddress(rest) })),
+    ...vlans.map(({ id, ...rest }) => ({ ...onBase(id), ...linkAddressing(rest) })),
+    ...links.map((rest, at) => ({ kind: 'physical' as const, name: ports[at] ?? '', ...linkAddressing(rest) })),
   ];
 }
 
 const withoutAddress = { dhcp: false, addresses: [], routes: [] };
 
-interface OwnAddress {
+interface LinkAddressing {
   readonly address?: string | undefined;
   readonly dhcp?: boolean | undefined;
   readonly mtu?: number | undefined;
   readonly routes?: readonly { readonly to: string; readonly via: string }[] | undefined;
 }
 
-const ownAddress = ({ address, dhcp = false, mtu, routes = [] }: OwnAddress) => ({
+const linkAddressing = ({ address, dhcp = false, mtu, routes = [] }: LinkAddressing) => ({
   mtu,
   dhcp,
   addresses: address === undefined ? [] : [address],
   routes,
 });
 
-const longestName = 15;
+const maxLinkNameLength = 15;
 
 /** Returns `bond0.20`, or `vlan20` if that would exceed the kernel's limit on link names. */
 function vlanName(parent: string, id: number): string {
   const name = `${parent}.${id}`;
-  return name.length > longestName ? `vlan${id}` : name;
+  return name.length > maxLinkNameLength ? `vlan${id}` : name;
 }
 
 const machineAddress = ({ network }: RackSpec, { address }: MachineSpec) =>

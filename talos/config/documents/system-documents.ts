@@ -1,5 +1,5 @@
 import { installDiskExpression, installDiskSelector } from '../../document/install-disk-selector.ts';
-import { hasSince, type TalosContract } from '../../document/talos-contract.ts';
+import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import { installerImage } from '../installer-image.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
@@ -20,7 +20,9 @@ export function systemDocuments(contract: TalosContract, request: MachineConfigR
     }),
     configDocument(contract, 'VolumeConfig', { name: 'EPHEMERAL', mount: { secure: true } }),
     configDocument(contract, 'FilesystemTrimConfig', { interval: '168h0m0s' }),
-    ...(hasSince(contract, 'v1.15') ? [configDocument(contract, 'DiskSMARTConfig', { interval: '30m0s' })] : []),
+    ...(isContractAtLeast(contract, 'v1.15')
+      ? [configDocument(contract, 'DiskSMARTConfig', { interval: '30m0s' })]
+      : []),
     configDocument(contract, 'SecurityProfileConfig', { workloadIsolation: true }),
   ];
 }

@@ -1,5 +1,5 @@
 import { isMap, isScalar } from 'yaml';
-import type { Place } from '../../../core/fault.ts';
+import type { SourceLocation } from '../../../core/fault.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { diffConfigs } from '../../diff/diff-configs.ts';
 import { nodeAt, pairOf, titleOf } from '../../document/config-document.ts';
@@ -10,7 +10,7 @@ import { validateConfig } from '../../validate/validate-config.ts';
 import { placeholderRequest } from '../placeholder-request.ts';
 import { renderUnpatchedConfig } from '../render-machine-config.ts';
 import { patchLayersOf } from './config-patches.ts';
-import { decisionOf } from './decided-fields.ts';
+import { managedSettingOf } from './decided-fields.ts';
 
 /** A rejected rack file patch, with the location and the problem. */
 export interface RefusedPatch {
@@ -36,23 +36,23 @@ export function checkPatches(spec: RackSpec, machine: MachineSpec): readonly Ref
   for (const layer of ['all', 'role', 'class', 'machine'] as const) {
     for (const [index, patch] of layers[layer].entries()) {
       const { patched, problems } = tryPatches(config, { [layer]: [patch] }, minor);
-      const refuse = (place: Pick<Place, 'path' | 'line'>, message: string) => {
+      const refuse = (place: Pick<SourceLocation, 'path' | 'line'>, message: string) => {
         const { path, line } = place;
         refused.push({ layer, index, path, ...(line === undefined ? {} : { line }), message });
       };
       for (const { place, message } of problems) refuse(place, message);
       if (problems.length > 0) continue;
       const changes = diffConfigs(config, patched, { minor, random: noRandom });
-      const decided = changes.flatMap((change) => {
-        const what = decisionOf(change);
+      const managed = changes.flatMap((change) => {
+        const what = managedSettingOf(change);
         return what === undefined ? [] : [{ ...change, what }];
       });
-      for (const [at, { document, path, what }] of decided.entries()) {
+      for (const [at, { document, path, what }] of managed.entries()) {
         // Report each managed setting once.
-        if (decided.findIndex((one) => one.what === what) !== at) continue;
+        if (managed.findIndex((one) => one.what === what) !== at) continue;
         refuse(placeIn(patch, document, path), `${document}: a patch must not change ${what}`);
       }
-      if (decided.length > 0) continue;
+      if (managed.length > 0) continue;
       const before = new Set(faults.map(keyOf));
       for (const { document, path, message } of problemsOf(patched, minor)) {
         if (before.has(keyOf({ document, path, message }))) continue;

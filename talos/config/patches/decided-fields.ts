@@ -1,13 +1,13 @@
 import type { ConfigChange } from '../../diff/diff-configs.ts';
 
 /** Selects config values by document (`main` or a kind) and path. An empty path selects the whole document. */
-export interface Fields {
+export interface FieldSelector {
   readonly document: string;
   readonly paths: readonly string[];
 }
 
 /** Fields that the rack file manages. A patch that changes one is rejected. */
-const decided: readonly (Fields & { readonly what: string })[] = [
+const managedFields: readonly (FieldSelector & { readonly what: string })[] = [
   {
     document: 'main',
     paths: ['machine.install.disk', 'machine.install.diskSelector', 'machine.install.wipe'],
@@ -55,11 +55,14 @@ const decided: readonly (Fields & { readonly what: string })[] = [
 ];
 
 /** Describes the managed setting that a change touches, or returns `undefined` if it touches none. */
-export const decisionOf = (change: Pick<ConfigChange, 'document' | 'path'>): string | undefined =>
-  decided.find((fields) => concerns(change, fields))?.what;
+export const managedSettingOf = (change: Pick<ConfigChange, 'document' | 'path'>): string | undefined =>
+  managedFields.find((fields) => touchesFields(change, fields))?.what;
 
 /** Whether a change touches one of these fields, a value below them, or a section that contains them. */
-export function concerns({ document, path }: Pick<ConfigChange, 'document' | 'path'>, fields: Fields): boolean {
+export function touchesFields(
+  { document, path }: Pick<ConfigChange, 'document' | 'path'>,
+  fields: FieldSelector,
+): boolean {
   const [kind = ''] = document.split(' ');
   const isUnder = (prefix: string) =>
     prefix === '' || path === prefix || (path.startsWith(prefix) && ['.', '['].includes(path.charAt(prefix.length)));

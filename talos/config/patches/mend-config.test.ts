@@ -4,7 +4,7 @@ import { exampleRequest, exampleSpec } from '../../testing/example-request.ts';
 import { trueRandom } from '../../testing/true-random.ts';
 import { validateConfig } from '../../validate/validate-config.ts';
 import { renderMachineConfig } from '../render-machine-config.ts';
-import { mendConfig } from './mend-config.ts';
+import { fixKnownConfigIssues } from './mend-config.ts';
 
 /** Renders a machine config as an earlier Rackwright version did. */
 function earlier(role: 'controlplane' | 'worker', spec = exampleSpec()) {
@@ -16,11 +16,11 @@ function earlier(role: 'controlplane' | 'worker', spec = exampleSpec()) {
   return { request, now, then };
 }
 
-describe('mendConfig', () => {
+describe('fixKnownConfigIssues', () => {
   it('updates a config from an earlier version and reports the known issues', () => {
     const { request, now, then } = earlier('controlplane');
     expect(then).toContain('advertisedSubnets');
-    const { config, mended, untilReboot } = mendConfig(then, request);
+    const { config, mended, untilReboot } = fixKnownConfigIssues(then, request);
     expect(untilReboot).toEqual(['etcd will listen on the VIP only after the next reboot']);
     expect(mended).toEqual([
       'etcd does not listen on the VIP',
@@ -28,12 +28,12 @@ describe('mendConfig', () => {
     ]);
     expect(diffConfigs(now, config, { minor: 'v1.13', random: trueRandom })).toEqual([]);
     expect(validateConfig(config, { minor: 'v1.13' })).toEqual([]);
-    expect(mendConfig(config, request)).toEqual({ config, mended: [], untilReboot: [] });
+    expect(fixKnownConfigIssues(config, request)).toEqual({ config, mended: [], untilReboot: [] });
   });
 
   it('adds the missing probe to a worker', () => {
     const { request, then } = earlier('worker');
-    expect(mendConfig(then, request).mended).toEqual([
+    expect(fixKnownConfigIssues(then, request).mended).toEqual([
       'missing network probe (without a gateway, Talos never reports the node as ready)',
     ]);
   });
@@ -42,6 +42,6 @@ describe('mendConfig', () => {
     const { request, now } = earlier('controlplane', exampleSpec({ network: { gateway: '10.0.0.1' } }));
     const own = now.replace('subnet: 10.0.0.0/24', 'advertisedSubnets:\n      - 10.0.0.0/25');
     expect(own).not.toBe(now);
-    expect(mendConfig(own, request)).toEqual({ config: own, mended: [], untilReboot: [] });
+    expect(fixKnownConfigIssues(own, request)).toEqual({ config: own, mended: [], untilReboot: [] });
   });
 });

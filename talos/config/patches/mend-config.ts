@@ -5,10 +5,10 @@ import { parseDocuments } from '../../document/parse-documents.ts';
 import { contractOf } from '../../document/talos-contract.ts';
 import { applyPatches } from '../../patch/apply-patches.ts';
 import { etcdSubnet } from '../documents/etcd-subnet.ts';
-import { ownProbe } from '../documents/own-probe.ts';
+import { connectivityProbe } from '../documents/own-probe.ts';
 import { renderConfigText } from '../render-config-text.ts';
 
-interface Mistake {
+interface KnownIssue {
   /** Describes the issue, for display. */
   readonly says: string;
   /** Describes what persists until the next reboot, for display. */
@@ -18,7 +18,7 @@ interface Mistake {
 }
 
 /** Known issues in configs that earlier Rackwright versions generated. */
-const mistakes: readonly Mistake[] = [
+const knownIssues: readonly KnownIssue[] = [
   {
     says: 'etcd does not listen on the VIP',
     untilReboot: 'etcd will listen on the VIP only after the next reboot',
@@ -34,7 +34,7 @@ const mistakes: readonly Mistake[] = [
   {
     says: 'missing network probe (without a gateway, Talos never reports the node as ready)',
     patch(documents, spec, machine) {
-      const probe = documents.some(({ kind }) => kind.endsWith('ProbeConfig')) ? [] : ownProbe(spec, machine);
+      const probe = documents.some(({ kind }) => kind.endsWith('ProbeConfig')) ? [] : connectivityProbe(spec, machine);
       return probe.length === 0 ? undefined : renderConfigText(probe);
     },
   },
@@ -44,7 +44,7 @@ interface MainDocument {
   readonly cluster?: { readonly etcd?: { readonly advertisedSubnets?: unknown } };
 }
 
-interface Mended {
+interface FixedConfig {
   readonly config: string;
   readonly mended: readonly string[];
   readonly untilReboot: readonly string[];
@@ -54,12 +54,12 @@ interface Mended {
  * Fixes the known issues in a live config and reports which were found. Everything else is preserved, including values
  * set by the rack file's patches.
  */
-export function mendConfig(
+export function fixKnownConfigIssues(
   config: string,
   { spec, machine }: { readonly spec: RackSpec; readonly machine: MachineSpec },
-): Mended {
+): FixedConfig {
   const { documents } = parseDocuments(config);
-  const found = mistakes.flatMap(({ says, untilReboot = [], patch }) => {
+  const found = knownIssues.flatMap(({ says, untilReboot = [], patch }) => {
     const text = patch(documents, spec, machine);
     return text === undefined ? [] : [{ says, untilReboot, patch: { file: says, text } }];
   });

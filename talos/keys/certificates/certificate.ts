@@ -15,7 +15,7 @@ import {
 } from '@peculiar/x509';
 import type { Clock, Random } from '../../../core/ports.ts';
 import { type Millis, millis, minutes } from '../../../core/values/millis.ts';
-import { authorityExpired, authorityNotBegun } from './pki-faults.ts';
+import { caExpired, caNotYetValid } from './pki-faults.ts';
 import { createKeyPair, encodePrivateKey, importSigningKey, type KeyKind, keyKindOf } from './private-key.ts';
 
 /** A certificate and its private key, both PEM with a final newline. */
@@ -31,10 +31,10 @@ interface Ports {
 
 const hour = 3_600_000;
 /** Ten years of 365 days, the CA lifetime that Talos uses. */
-const authorityHours = 87_600;
+const caLifetimeHours = 87_600;
 
 /** Creates a CA. Without an organization its subject is empty, like the aggregator CA that Talos generates. */
-export async function createAuthority(
+export async function createCa(
   { kind, organization }: { kind: Exclude<KeyKind, 'rsa-4096'>; organization?: string },
   ports: Ports,
 ): Promise<CertificateAndKey> {
@@ -48,7 +48,7 @@ export async function createAuthority(
     new SubjectKeyIdentifierExtension(hex(ports.random.bytes(20))),
   ];
   return issue(
-    { pair, key, subject, issuer: subject, signer: key, hours: authorityHours, backdated: millis(0), extensions },
+    { pair, key, subject, issuer: subject, signer: key, hours: caLifetimeHours, backdated: millis(0), extensions },
     ports,
   );
 }
@@ -71,14 +71,14 @@ export interface LeafRequest {
 }
 
 /** Clock skew that is harmless for a certificate that is valid for hours. */
-const mostBehind: Millis = minutes(5);
+const maxClockSkew: Millis = minutes(5);
 
 /** Checks that the CA is valid at the current time. Throws the faults listed for `createLeaf`. */
-function ensureInLife({ notBefore, notAfter, subject }: X509Certificate, { clock }: Pick<Ports, 'clock'>): void {
+function assertCaValidNow({ notBefore, notAfter, subject }: X509Certificate, { clock }: Pick<Ports, 'clock'>): void {
   const now = clock.now();
-  if (now.getTime() + mostBehind < notBefore.getTime())
-    throw authorityNotBegun({ now: now.toISOString(), begins: notBefore.toISOString() });
-  if (now >= notAfter) throw authorityExpired({ authority: subject, since: notAfter.toISOString() });
+  if (now.getTime() + maxClockSkew < notBefore.getTime())
+    throw caNotYetValid({ now: now.toISOString(), begins: notBefore.toISOString() });
+  if (now >= notAfter) throw caExpired({ authority: subject, since: notAfter.toISOString() });
 }
 
 /**
@@ -87,7 +87,7 @@ function ensureInLife({ notBefore, notAfter, subject }: X509Certificate, { clock
  */
 export async function createLeaf(request: LeafRequest, ports: Ports): Promise<CertificateAndKey> {
   const authority = new X509Certificate(request.authority.crt);
-  ensureInLife(authority, ports);
+  assertCaValidNow(authority, ports);
   const pair = await createKeyPair(request.kind ?? keyKindOf(request.authority.key));
   const subject = [
     ...(request.organizations === undefined ? [] : [{ O: [...request.organizations] }]),

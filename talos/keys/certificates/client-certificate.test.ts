@@ -4,14 +4,14 @@ import { parse } from 'yaml';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { trueRandom } from '../../testing/true-random.ts';
 import { renderTalosconfig } from '../client-files/render-talosconfig.ts';
-import { createAuthority } from './certificate.ts';
+import { createCa } from './certificate.ts';
 import { createAdminKeys } from './client-certificate.ts';
 
 const ports = { clock: new VirtualClock(), random: trueRandom };
 
 describe('createAdminKeys', () => {
   it('issues a one-year admin certificate that verifies against the CA', async () => {
-    const osCa = await createAuthority({ kind: 'ed25519', organization: 'talos' }, ports);
+    const osCa = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     const keys = await createAdminKeys({ osCa }, ports);
     const certificate = new X509Certificate(keys.cert);
     expect(certificate.subject).toBe('O=os:admin');

@@ -6,11 +6,11 @@ import type { TalosKeys } from '../talos-keys.ts';
 import { createLeaf } from './certificate.ts';
 
 /** One year, the default lifetime in talosctl. */
-const usualHours = 8_760;
+const defaultLifetimeHours = 8_760;
 /** Allows for clock skew: a machine rejects a certificate that is not yet valid by its own clock. */
 const backdated = seconds(10);
 
-function earlier(now: Date): Date {
+function backdate(now: Date): Date {
   const then = structuredClone(now);
   then.setTime(now.getTime() - backdated);
   return then;
@@ -19,12 +19,12 @@ function earlier(now: Date): Date {
 /** Issues a Talos API client certificate offline, with a new private key. */
 export async function createClientKeys(
   secrets: Pick<TalosSecrets, 'osCa'>,
-  { roles, hours = usualHours }: { roles: readonly TalosRole[]; hours?: number },
+  { roles, hours = defaultLifetimeHours }: { roles: readonly TalosRole[]; hours?: number },
   ports: { clock: Clock; random: Random },
 ): Promise<TalosKeys> {
   const leaf = await createLeaf(
     { authority: secrets.osCa, organizations: [...roles].sort(), usage: 'client', hours },
-    { ...ports, clock: { now: () => earlier(ports.clock.now()) } },
+    { ...ports, clock: { now: () => backdate(ports.clock.now()) } },
   );
   return { ca: secrets.osCa.crt, cert: leaf.crt, key: leaf.key };
 }

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../core/ports.ts';
 import type { KubeconfigCertificate } from '../client-files/parse-kubeconfig.ts';
 import type { Talosconfig } from '../client-files/parse-talosconfig.ts';
-import { type AuthorityCertificates, authorities, readCertificate } from '../secrets/check-secrets.ts';
+import { type CaCertificates, caDisplayNames, readCertificate } from '../secrets/check-secrets.ts';
 import { splitPem } from './split-pem.ts';
 
 export interface ListedCertificate {
@@ -15,7 +15,7 @@ export interface ListedCertificate {
 
 /** The places that hold a cluster's certificates. All are optional. */
 export interface CertificateSources {
-  readonly secrets?: AuthorityCertificates;
+  readonly secrets?: CaCertificates;
   readonly talosconfig?: Talosconfig;
   readonly kubeconfig?: readonly KubeconfigCertificate[];
 }
@@ -58,12 +58,12 @@ const namedIn = ({ secrets, talosconfig, kubeconfig = [] }: CertificateSources):
   ...kubeconfig.map(({ of, pem }): Named => [`kubeconfig: ${of}`, pem]),
 ];
 
-const secretsCertificates = (secrets: AuthorityCertificates | undefined): Named[] =>
+const secretsCertificates = (secrets: CaCertificates | undefined): Named[] =>
   secrets === undefined
     ? []
-    : Object.entries(authorities).map(([key, name]) => [
+    : Object.entries(caDisplayNames).map(([key, name]) => [
         `secrets: authority ${name}`,
-        secrets[key as keyof typeof authorities].crt,
+        secrets[key as keyof typeof caDisplayNames].crt,
       ]);
 
 const talosconfigCertificates = (talosconfig: Talosconfig | undefined): Named[] =>

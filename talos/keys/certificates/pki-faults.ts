@@ -2,7 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 
 const unchanged = () => 'Nothing was changed, and no machine was contacted.';
 
-export const authorityUnusable = defineFault<{ authority: string; why: string }>('talos/authority-unusable', {
+export const caUnusable = defineFault<{ authority: string; why: string }>('talos/authority-unusable', {
   kind: 'operator',
   exitCode: 4,
   title: ({ authority, why }) => `The CA ${authority} in the cluster secrets is unusable: ${why}`,
@@ -11,7 +11,7 @@ export const authorityUnusable = defineFault<{ authority: string; why: string }>
     'Restore the cluster secrets from a backup. New secrets cannot access a cluster that was created with the old ones.',
 });
 
-export const authorityExpired = defineFault<{ authority: string; since: string }>('talos/authority-expired', {
+export const caExpired = defineFault<{ authority: string; since: string }>('talos/authority-expired', {
   kind: 'operator',
   exitCode: 4,
   title: ({ authority, since }) => `The CA ${authority} in the cluster secrets expired on ${since}`,
@@ -19,7 +19,7 @@ export const authorityExpired = defineFault<{ authority: string; since: string }
   remedy: () => 'Check the clock of this computer. If it is correct, rotate the CA (talosctl rotate-ca).',
 });
 
-export const authorityNotBegun = defineFault<{ now: string; begins: string }>('talos/authority-not-begun', {
+export const caNotYetValid = defineFault<{ now: string; begins: string }>('talos/authority-not-begun', {
   kind: 'operator',
   exitCode: 3,
   title: ({ now, begins }) =>

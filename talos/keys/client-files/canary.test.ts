@@ -6,7 +6,7 @@ import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { renderMachineConfig } from '../../config/render-machine-config.ts';
 import { redactorFor } from '../../diff/redact-config.ts';
 import { exampleRequest, exampleSpec } from '../../testing/example-request.ts';
-import { everythingOf, leakFinder } from '../../testing/find-leaks.ts';
+import { dumpThrown, leakFinder } from '../../testing/find-leaks.ts';
 import { smallSecrets } from '../../testing/small-secrets.ts';
 import { trueRandom } from '../../testing/true-random.ts';
 import { faultOfGrpc } from '../../wire/grpc-fault.ts';
@@ -14,7 +14,7 @@ import { createAdminKeys } from '../certificates/client-certificate.ts';
 import { listCertificates } from '../certificates/list-certificates.ts';
 import { checkTalosKeys } from '../check-talos-keys.ts';
 import { checkSecrets } from '../secrets/check-secrets.ts';
-import { createSealIdentity, openSecrets, sealSecrets } from '../secrets/seal-secrets.ts';
+import { createAgeIdentity, decryptSecrets, encryptSecrets } from '../secrets/seal-secrets.ts';
 import { parseSecretsFile, renderSecretsFile } from '../secrets/secrets-file.ts';
 import type { TalosSecrets } from '../secrets/talos-secrets.ts';
 import { mergeTalosconfig } from './merge-talosconfig.ts';
@@ -44,7 +44,7 @@ describe('no secret', () => {
   let texts: Record<'secrets' | 'talosconfig' | 'kubeconfig', string>;
   let leaksIn: (text: string) => string[];
   beforeAll(async () => {
-    [secrets, identity] = await Promise.all([smallSecrets(clock), createSealIdentity()]);
+    [secrets, identity] = await Promise.all([smallSecrets(clock), createAgeIdentity()]);
     secrets = { ...secrets, clusterSecret: random(), secretboxEncryptionSecret: random() };
     const keys = await createAdminKeys(secrets, ports);
     texts = {
@@ -61,7 +61,7 @@ describe('no secret', () => {
       attempt();
       return '';
     } catch (thrown) {
-      return everythingOf(thrown);
+      return dumpThrown(thrown);
     }
   };
 
@@ -104,13 +104,13 @@ describe('no secret', () => {
     const talosconfig = parseTalosconfig(texts.talosconfig);
     const list = listCertificates({ secrets, talosconfig, kubeconfig: parseKubeconfig(texts.kubeconfig) }, clock);
     expect(list).toHaveLength(8);
-    expect(leaksIn(everythingOf(list))).toEqual([]);
+    expect(leaksIn(dumpThrown(list))).toEqual([]);
   });
 
   it('appears in encrypted secrets or in a decryption error', async () => {
-    const sealed = await sealSecrets(texts.secrets, identity);
+    const sealed = await encryptSecrets(texts.secrets, identity);
     expect(leaksIn(sealed)).toEqual([]);
-    const other = await createSealIdentity();
+    const other = await createAgeIdentity();
     const attempts: [sealed: string, identity: string][] = [
       [sealed, other],
       [sealed.slice(0, -90), identity],
@@ -118,9 +118,9 @@ describe('no secret', () => {
       [sealed, `${identity}x`],
     ];
     for (const attempt of attempts) {
-      const thrown: unknown = await openSecrets(...attempt).catch((reason: unknown) => reason);
+      const thrown: unknown = await decryptSecrets(...attempt).catch((reason: unknown) => reason);
       expect(thrown).toMatchObject({ code: 'talos/secrets-locked' });
-      expect(leaksIn(everythingOf(thrown))).toEqual([]);
+      expect(leaksIn(dumpThrown(thrown))).toEqual([]);
     }
   });
 
@@ -138,7 +138,7 @@ describe('no secret', () => {
         { code: status.INVALID_ARGUMENT, details },
         { at: 'x:50000', call: 'ApplyConfiguration', redact },
       );
-      expect(leaksIn(everythingOf(fault))).toEqual([]);
+      expect(leaksIn(dumpThrown(fault))).toEqual([]);
     }
     expect(redact('hostname: node-1, address 10.0.0.11')).toBe('hostname: node-1, address 10.0.0.11');
   });

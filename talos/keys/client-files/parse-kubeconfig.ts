@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { readYamlTexts } from '../../document/read-yaml-texts.ts';
+import { parseYamlStrings } from '../../document/read-yaml-texts.ts';
 import { decodePem } from '../certificates/pem-base64.ts';
 import { kubeconfigInvalid } from '../certificates/pki-faults.ts';
 
@@ -19,7 +19,7 @@ const file = z.object({
 
 /** Extracts the certificates from a kubeconfig. Throws `talos/kubeconfig-invalid`, which never quotes a value. */
 export function parseKubeconfig(yaml: string): readonly KubeconfigCertificate[] {
-  const parsed = file.safeParse(readYamlTexts(yaml));
+  const parsed = file.safeParse(parseYamlStrings(yaml));
   if (!parsed.success) throw kubeconfigInvalid(undefined);
   const { clusters, users } = parsed.data;
   return [

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { readYamlTexts } from '../../document/read-yaml-texts.ts';
+import { parseYamlStrings } from '../../document/read-yaml-texts.ts';
 import { decodePem } from '../certificates/pem-base64.ts';
 import { talosconfigInvalid } from '../certificates/pki-faults.ts';
 import type { TalosKeys } from '../talos-keys.ts';
@@ -43,7 +43,7 @@ const file = z.object({
 
 /** Parses a talosconfig. Throws `talos/talosconfig-invalid`, which never quotes a value. */
 export function parseTalosconfig(yaml: string): Talosconfig {
-  const parsed = file.safeParse(readYamlTexts(yaml));
+  const parsed = file.safeParse(parseYamlStrings(yaml));
   if (!parsed.success) {
     const reasons = parsed.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`);
     throw talosconfigInvalid({ reasons });

@@ -1,5 +1,5 @@
 import type { Clock, Random } from '../../../core/ports.ts';
-import { createAuthority } from '../certificates/certificate.ts';
+import { createCa } from '../certificates/certificate.ts';
 import { createKeyPair, encodePrivateKey } from '../certificates/private-key.ts';
 import type { TalosSecrets } from './talos-secrets.ts';
 
@@ -10,10 +10,10 @@ import type { TalosSecrets } from './talos-secrets.ts';
 export async function createSecrets(ports: { clock: Clock; random: Random }): Promise<TalosSecrets> {
   const { random } = ports;
   const [etcdCa, kubernetesCa, aggregatorCa, osCa, serviceAccount] = await Promise.all([
-    createAuthority({ kind: 'ecdsa-p256', organization: 'etcd' }, ports),
-    createAuthorityOf('kubernetesCa', ports),
-    createAuthority({ kind: 'ecdsa-p256' }, ports),
-    createAuthorityOf('osCa', ports),
+    createCa({ kind: 'ecdsa-p256', organization: 'etcd' }, ports),
+    createClusterCa('kubernetesCa', ports),
+    createCa({ kind: 'ecdsa-p256' }, ports),
+    createClusterCa('osCa', ports),
     createKeyPair('rsa-4096'),
   ]);
   const key32 = (encoding: 'base64' | 'base64url') => Buffer.from(random.bytes(32)).toString(encoding);
@@ -32,14 +32,14 @@ export async function createSecrets(ports: { clock: Clock; random: Random }): Pr
   };
 }
 
-const forms = {
+const caParameters = {
   kubernetesCa: { kind: 'ecdsa-p256', organization: 'kubernetes' },
   osCa: { kind: 'ed25519', organization: 'talos' },
 } as const;
 
 /** Creates a Talos or Kubernetes CA with the same parameters as for a new cluster. */
-export const createAuthorityOf = (name: keyof typeof forms, ports: { clock: Clock; random: Random }) =>
-  createAuthority(forms[name], ports);
+export const createClusterCa = (name: keyof typeof caParameters, ports: { clock: Clock; random: Random }) =>
+  createCa(caParameters[name], ports);
 
 const tokenCharacters = '0123456789abcdefghijklmnopqrstuvwxyz';
 

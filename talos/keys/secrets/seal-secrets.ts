@@ -1,7 +1,7 @@
 import { armor, Decrypter, Encrypter, generateIdentity, identityToRecipient } from 'age-encryption';
 import { defineFault, Fault } from '../../../core/fault.ts';
 
-const locked = defineFault('talos/secrets-locked', {
+const decryptionFailed = defineFault('talos/secrets-locked', {
   kind: 'operator',
   title: () => 'Cannot decrypt the secrets: the age identity is wrong or the data is corrupt',
   state: () => 'Nothing was changed.',
@@ -9,15 +9,15 @@ const locked = defineFault('talos/secrets-locked', {
 });
 
 /** Generates an age identity (`AGE-SECRET-KEY-…`), the private key that decrypts the secrets. */
-export const createSealIdentity = (): Promise<string> => generateIdentity();
+export const createAgeIdentity = (): Promise<string> => generateIdentity();
 
 /** Encrypts a text to the identity's own recipient, as armored age (age-encryption.org/v1). */
-export async function sealSecrets(text: string, identity: string): Promise<string> {
+export async function encryptSecrets(text: string, identity: string): Promise<string> {
   return armor.encode(await (await encrypterTo(identity)).encrypt(text));
 }
 
-/** Like `sealSecrets`, but streams binary age, for data too large for memory. Faults from `content` propagate. */
-export async function* sealStream(
+/** Like `encryptSecrets`, but streams binary age, for data too large for memory. Faults from `content` propagate. */
+export async function* encryptStream(
   content: AsyncIterable<Uint8Array>,
   identity: string,
 ): AsyncGenerator<Uint8Array, void, undefined> {
@@ -34,26 +34,26 @@ async function encrypterTo(identity: string): Promise<Encrypter> {
  * Decrypts armored age. `identities` is a single identity or the text of a key file, with comments, as age-keygen and
  * SOPS use. Throws `talos/secrets-locked` if no identity matches or the text was modified.
  */
-export async function openSecrets(sealed: string, identities: string): Promise<string> {
+export async function decryptSecrets(encrypted: string, identities: string): Promise<string> {
   try {
     // Decrypted as a stream, because returning a string makes the library load Node's HTTP client.
-    const opened = await decrypterWith(identities).decrypt(ReadableStream.from([armor.decode(sealed)]));
+    const opened = await decrypterWith(identities).decrypt(ReadableStream.from([armor.decode(encrypted)]));
     return Buffer.concat(await Array.fromAsync(opened)).toString();
   } catch {
     // The cause is dropped, because it might quote a secret.
-    throw locked(undefined);
+    throw decryptionFailed(undefined);
   }
 }
 
-/** Decrypts the output of `sealStream`. Data yielded before `talos/secrets-locked` is authentic but incomplete. */
-export async function* openStream(
-  sealed: AsyncIterable<Uint8Array>,
+/** Decrypts the output of `encryptStream`. Data yielded before `talos/secrets-locked` is authentic but incomplete. */
+export async function* decryptStream(
+  encrypted: AsyncIterable<Uint8Array>,
   identities: string,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   try {
-    yield* await decrypterWith(identities).decrypt(ReadableStream.from(sealed));
+    yield* await decrypterWith(identities).decrypt(ReadableStream.from(encrypted));
   } catch (thrown) {
-    throw thrown instanceof Fault ? thrown : locked(undefined);
+    throw thrown instanceof Fault ? thrown : decryptionFailed(undefined);
   }
 }
 

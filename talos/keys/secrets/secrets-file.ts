@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { defineFault } from '../../../core/fault.ts';
-import { readYamlTexts } from '../../document/read-yaml-texts.ts';
+import { parseYamlStrings } from '../../document/read-yaml-texts.ts';
 import { decodePem, encodePair, encodePem } from '../certificates/pem-base64.ts';
 import type { TalosSecrets } from './talos-secrets.ts';
 
@@ -73,7 +73,7 @@ export function renderSecretsFile(secrets: TalosSecrets): string {
  * `talos/secrets-invalid`, which never quotes a value. Use `checkSecrets` to check that the keys are usable.
  */
 export function parseSecretsFile(yaml: string): TalosSecrets {
-  const file = secretsFile.safeParse(readYamlTexts(yaml));
+  const file = secretsFile.safeParse(parseYamlStrings(yaml));
   if (!file.success) {
     throw invalid({ reasons: file.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`) });
   }

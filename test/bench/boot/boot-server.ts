@@ -44,7 +44,7 @@ const leases =
         serverAddress: address,
         networks: [{ subnet: config.subnet ?? '', pool: config.pool, leaseTime: minutes(60) }],
         path: config.leases,
-        besideOthers: true,
+        allowOtherServers: true,
       });
 
 /** All clients share one address, so the per-address limits are raised to those of a whole rack. */
@@ -66,14 +66,14 @@ const service = await serveBoots({
   ports: config.ports,
   ukis: { amd64: config.file },
   intentOf: () => ({ kind: 'boot', machine: 'node-1' }),
-  transferCaps: { total: 4096, ofOneAddress: 4096 },
-  floodLimits: {
-    dhcpOfOneMachine: unlimited,
-    dhcpOfStrangers: unlimited,
-    dhcpOfPort: unlimited,
-    tftpOfOneAddress: unlimited,
-    tftpOfPort: unlimited,
-    dropsTold: unlimited,
+  transferLimits: { total: 4096, perAddress: 4096 },
+  rateLimits: {
+    dhcpPerMachine: unlimited,
+    dhcpUnknownMachines: unlimited,
+    dhcpPerPort: unlimited,
+    tftpPerAddress: unlimited,
+    tftpPerPort: unlimited,
+    dropEvents: unlimited,
   },
 });
 

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { median } from '../bench-process.ts';
 import { type BootBench, onLoopback } from './boot-bench.ts';
-import { besideTftpPeers, ourTftp, type TftpServer } from './tftp-peers.ts';
+import { ourTftp, type TftpServer, withTftpPeers } from './tftp-peers.ts';
 
 const file = 'tiny';
 const link = { file, atOnce: 8, inAll: 8, lossPercent: 2, roundTripMillis: 2 };
 /** The load client's timeout, used as the time of a peer whose transfers did not all complete. */
-const patienceMillis = 120_000;
+const timeoutMillis = 120_000;
 
 const goals = [
   { goal: '2 % loss and 2 ms, lock-step: time <= 1/9 of the best peer', window: 1, atMost: 1 / 9 },
@@ -18,7 +18,7 @@ const goals = [
 export async function benchTftpLoss(bench: BootBench): Promise<void> {
   const client = bench.compile('tftp-load');
   await writeFile(bench.path(file), randomBytes(250_000));
-  await besideTftpPeers(bench, client, measure);
+  await withTftpPeers(bench, client, measure);
 }
 
 async function measure(bench: BootBench, client: string, peers: readonly TftpServer[]): Promise<void> {
@@ -34,7 +34,7 @@ async function measure(bench: BootBench, client: string, peers: readonly TftpSer
     for (let seed = 1; seed <= Math.max(window === 1 ? 3 : 9, bench.rounds); seed += 1) {
       const work = { ...link, window, seed };
       mine.push((await ours.run(work)).p50Millis);
-      const times: number[] = [patienceMillis];
+      const times: number[] = [timeoutMillis];
       for (const peer of peers) {
         const { failed, p50Millis } = await peer.run(work);
         if (failed === 0) times.push(p50Millis);

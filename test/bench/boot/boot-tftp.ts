@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { median } from '../bench-process.ts';
 import { type BootBench, onLoopback } from './boot-bench.ts';
-import { besideTftpPeers, ourTftp, type TftpLoad, type TftpServer, type TftpWork } from './tftp-peers.ts';
+import { ourTftp, type TftpLoad, type TftpServer, type TftpWork, withTftpPeers } from './tftp-peers.ts';
 
 const sizes = { large: 50_000_000, small: 1_000_000 };
 const alone = { file: 'large', atOnce: 1, inAll: 1 };
@@ -32,7 +32,7 @@ const goals = [
 export async function benchTftp(bench: BootBench): Promise<void> {
   const client = bench.compile('tftp-load');
   for (const [name, size] of Object.entries(sizes)) await writeFile(bench.path(name), randomBytes(size));
-  await besideTftpPeers(bench, client, measure);
+  await withTftpPeers(bench, client, measure);
 }
 
 async function measure(bench: BootBench, client: string, peers: readonly TftpServer[]): Promise<void> {

@@ -47,7 +47,7 @@ export const ourTftp = (bench: BootBench, client: string, name: string, port: nu
  * Starts the installed TFTP peers on the benchmark directory, runs `measure`, then stops them, because every benchmark
  * uses the same ports. dnsmasq needs root and port 69, and does not support windowsize.
  */
-export async function besideTftpPeers(
+export async function withTftpPeers(
   bench: BootBench,
   client: string,
   measure: (bench: BootBench, client: string, peers: readonly TftpServer[]) => Promise<void>,

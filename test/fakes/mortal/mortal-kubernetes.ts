@@ -2,18 +2,18 @@ import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import { SimLinstor } from '../../../simulator/linstor/sim-linstor.ts';
 import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import { storageCluster } from '../storage-cluster.ts';
-import type { MortalMachines } from './mortal-machines.ts';
+import type { InMemoryMachines } from './mortal-machines.ts';
 
 /** A fake Kubernetes with nodes but no pods. A running machine with a config registers immediately. */
-export class MortalKubernetes {
+export class InMemoryKubernetes {
   readonly linstor: SimLinstor;
   readonly client: KubeClient;
   /** Its objects other than nodes. */
   readonly objects: KubeObject[] = [];
   readonly #specs = new Map<string, unknown>();
-  readonly #machines: MortalMachines;
+  readonly #machines: InMemoryMachines;
 
-  constructor(machines: MortalMachines, hasLinstor: boolean) {
+  constructor(machines: InMemoryMachines, hasLinstor: boolean) {
     this.#machines = machines;
     const find = (_version: string, _kind: string, name: string) =>
       this.nodes().find(({ metadata }) => metadata.name === name);

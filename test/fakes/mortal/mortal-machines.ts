@@ -7,7 +7,7 @@ import { seededRandom } from '../../../simulator/seeded-random.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 
-export interface MortalMachine {
+export interface InMemoryMachine {
   readonly mac: MacAddress;
   /** Its DHCP address while it has no config. */
   readonly leased: string;
@@ -23,11 +23,11 @@ export interface MortalMachine {
  * Fake machines around the simulated etcd, without firmware or sockets. They boot instantly. If two share an address,
  * the older one answers.
  */
-export class MortalMachines {
-  readonly all: MortalMachine[] = [];
+export class InMemoryMachines {
+  readonly all: InMemoryMachine[] = [];
   readonly etcd = new EtcdCluster('', seededRandom('mortal'));
 
-  unpack(): MortalMachine {
+  unpack(): InMemoryMachine {
     const at = this.all.length + 10;
     const machine = {
       mac: `52:54:00:00:00:${at}` as MacAddress,
@@ -40,13 +40,13 @@ export class MortalMachines {
     return machine;
   }
 
-  off(machine: MortalMachine): void {
+  off(machine: InMemoryMachine): void {
     machine.isOn = false;
     if (machine.member !== undefined) machine.member.isUp = false;
   }
 
   /** A control plane without etcd data joins automatically. */
-  boot(machine: MortalMachine): void {
+  boot(machine: InMemoryMachine): void {
     const { etcd } = this;
     const { config } = machine;
     machine.isOn = true;
@@ -85,12 +85,12 @@ export class MortalMachines {
     const { etcd } = this;
     const machine = this.#at(address);
     const own = () => {
-      if (machine.member === undefined || !etcd.members.has(machine.member.id)) throw silence(address);
+      if (machine.member === undefined || !etcd.members.has(machine.member.id)) throw unreachableAt(address);
       return machine.member.id;
     };
     const remove = (id: bigint) => {
       etcd.noteRemoval(id);
-      if (etcd.remove(id) !== 'removed') throw silence(address);
+      if (etcd.remove(id) !== 'removed') throw unreachableAt(address);
     };
     return {
       etcdStatus: async () => ({ memberId: own(), leader: etcd.leader?.id, errors: [] }),
@@ -119,11 +119,11 @@ export class MortalMachines {
     } as unknown as TalosClient;
   }
 
-  #at(address: string): MortalMachine {
+  #at(address: string): InMemoryMachine {
     const machine = this.all.find(({ isOn, config, leased }) => isOn && (config?.address ?? leased) === address);
-    if (machine === undefined) throw silence(address);
+    if (machine === undefined) throw unreachableAt(address);
     return machine;
   }
 }
 
-const silence = (at: string) => talosUnreachable({ at, call: 'a call', reason: 'no response' });
+const unreachableAt = (at: string) => talosUnreachable({ at, call: 'a call', reason: 'no response' });

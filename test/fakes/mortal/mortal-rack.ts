@@ -11,28 +11,28 @@ import { minutes, seconds } from '../../../core/values/millis.ts';
 import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import { askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
 import { watchRack } from '../../../rack/machines/observing/watch-rack.ts';
-import { encodeTold, installStepId } from '../../../rack/memory/machine-past.ts';
+import { encodeMachineSnapshot, installStepId } from '../../../rack/memory/machine-past.ts';
 import { rackMemory } from '../../../rack/memory/rack-memory.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { MemoryFiles } from '../memory-files.ts';
 import { VirtualClock } from '../virtual-clock.ts';
-import { MortalKubernetes } from './mortal-kubernetes.ts';
-import { type MortalMachine, MortalMachines } from './mortal-machines.ts';
+import { InMemoryKubernetes } from './mortal-kubernetes.ts';
+import { type InMemoryMachine, InMemoryMachines } from './mortal-machines.ts';
 
-export type MortalCommand = (
+export type InMemoryCommand = (
   rack: OpenRack,
   entry: MachineSpec,
   options: ResetOptions,
 ) => Promise<RunOutcome | undefined>;
 
 /** An in-process cluster of cp-1 … and node-1 …, with virtual time and a real journal. Its backup is always fresh. */
-export class MortalRack {
-  readonly machines = new MortalMachines();
-  readonly kubernetes: MortalKubernetes;
+export class InMemoryRack {
+  readonly machines = new InMemoryMachines();
+  readonly kubernetes: InMemoryKubernetes;
   readonly journal: Journal;
   readonly clock: VirtualClock;
   spec: RackSpec = { ...healthySpec, machines: [] };
@@ -41,12 +41,16 @@ export class MortalRack {
   private constructor(journal: Journal, clock: VirtualClock, hasLinstor: boolean) {
     this.journal = journal;
     this.clock = clock;
-    this.kubernetes = new MortalKubernetes(this.machines, hasLinstor);
+    this.kubernetes = new InMemoryKubernetes(this.machines, hasLinstor);
   }
 
-  static async start({ controlPlanes = 3, workers = 1, hasLinstor = false } = {}): Promise<MortalRack> {
+  static async start({ controlPlanes = 3, workers = 1, hasLinstor = false } = {}): Promise<InMemoryRack> {
     const clock = new VirtualClock();
-    const rack = new MortalRack(await Journal.open('/journal', { files: new MemoryFiles(), clock }), clock, hasLinstor);
+    const rack = new InMemoryRack(
+      await Journal.open('/journal', { files: new MemoryFiles(), clock }),
+      clock,
+      hasLinstor,
+    );
     for (let at = 1; at <= controlPlanes + workers; at++) {
       const [like, name] = at > controlPlanes ? ['node-1', `node-${at - controlPlanes}`] : ['cp-1', `cp-${at}`];
       const { uuid: _, ...model } = ensureMachine(healthySpec, like);
@@ -58,13 +62,13 @@ export class MortalRack {
   }
 
   /** The machine that the rack file entry refers to. */
-  machine(name: string): MortalMachine {
+  machine(name: string): InMemoryMachine {
     const machine = this.machines.all.find(({ mac }) => mac === ensureMachine(this.spec, name).mac);
     if (machine === undefined) throw new Error(`no machine matches ${name}`);
     return machine;
   }
 
-  putSpareInto(name: string): void {
+  assignSpare(name: string): void {
     const { mac } = this.machines.unpack();
     this.spec = {
       ...this.spec,
@@ -78,7 +82,7 @@ export class MortalRack {
     machine.config = ensureMachine(this.spec, name);
     this.machines.boot(machine);
     this.kubernetes.nodes();
-    await this.journal.append({ type: 'step.started', step, memory: encodeTold({ macs: [machine.mac] }) });
+    await this.journal.append({ type: 'step.started', step, memory: encodeMachineSnapshot({ macs: [machine.mac] }) });
     await this.journal.append({ type: 'step.confirmed', step });
   }
 
@@ -87,7 +91,7 @@ export class MortalRack {
    * it.
    */
   async run(
-    command: MortalCommand,
+    command: InMemoryCommand,
     name: string,
     afterStep: (step: string, leave: () => void) => void = () => undefined,
   ): Promise<string> {
@@ -115,7 +119,7 @@ export class MortalRack {
     const controlPlanes = spec.machines.filter(({ role }) => role === 'controlplane');
     const cluster: Omit<ClusterAccess, 'kubeAt'> = {
       talos: async ({ address }, use) => use(machines.client(address)),
-      etcdCluster: (entries, signal) => askEtcdCluster(entries, cluster.talos, signal, controlPlanes),
+      etcdCluster: (entries, signal) => queryEtcdCluster(entries, cluster.talos, signal, controlPlanes),
       kube: (use) => use(this.kubernetes.client),
     };
     const addresses = machines.all.map(({ leased }) => leased);

@@ -1,12 +1,12 @@
 import { emptyDisk } from '../storage-rack.ts';
-import { MortalRack } from './mortal-rack.ts';
+import { InMemoryRack } from './mortal-rack.ts';
 
 /**
  * A rack whose workers have one pool each. The first `copies` of them hold a replica of the volume `orders`. node-1 is
  * powered off.
  */
-export async function withDeadWorker({ copies = 3, workers = 4 } = {}): Promise<MortalRack> {
-  const rack = await MortalRack.start({ controlPlanes: 1, workers, hasLinstor: true });
+export async function withDeadWorker({ copies = 3, workers = 4 } = {}): Promise<InMemoryRack> {
+  const rack = await InMemoryRack.start({ controlPlanes: 1, workers, hasLinstor: true });
   const { pools, volumes } = rack.kubernetes.linstor;
   const names = rack.spec.machines.slice(1).map(({ name }) => name);
   const order = {

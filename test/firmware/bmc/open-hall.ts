@@ -5,14 +5,14 @@ import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import type { StampedEvent } from '../../../core/event.ts';
 import { labMachines } from '../../../simulator/lab-scenario.fixture.ts';
-import { boardLogin } from '../../interop/bmc/start-boards.ts';
+import { bmcLogin } from '../../interop/bmc/start-boards.ts';
 import { ProvisioningNetwork } from '../provisioning-network.ts';
 import type { RunningProgram } from '../running-program.ts';
 
 /** Second octet of the simulated Talos node's loopback address. */
 export const net = 98;
 export const { mac = '', uuid = '' } = labMachines({ net })[0] ?? {};
-export const patienceMillis = 400_000;
+export const timeoutMillis = 400_000;
 
 /**
  * An ipmitool wrapper that fixes the cipher suite, because ipmi_sim does not list its ciphers and ipmitool would probe
@@ -27,7 +27,7 @@ exec /usr/bin/ipmitool -C 3 "$@"
  * Sets up a network with a DHCP server, and a rack file for one machine with this BMC. Both are removed when the test
  * ends.
  */
-export async function openHall(bmc: { readonly port: number } & Record<string, unknown>) {
+export async function openBmcLab(bmc: { readonly port: number } & Record<string, unknown>) {
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-hall-'));
   const network = new ProvisioningNetwork(`rw-${process.pid}-${bmc.port}`);
   onTestFinished(async () => {
@@ -52,7 +52,7 @@ export async function openHall(bmc: { readonly port: number } & Record<string, u
   await writeFile(join(folder, 'rack.yaml'), stringify(rackFile));
   await writeFile(join(folder, 'ipmitool'), ipmitool(folder), { mode: 0o755 });
   await writeFile(join(folder, 'console'), '');
-  const login = [`RACKWRIGHT_BMC_USER=${boardLogin.user}`, `RACKWRIGHT_BMC_PASSWORD=${boardLogin.password}`];
+  const login = [`RACKWRIGHT_BMC_USER=${bmcLogin.user}`, `RACKWRIGHT_BMC_PASSWORD=${bmcLogin.password}`];
   const operator = ['-i', '-C', folder, `HOME=${folder}`, `PATH=${folder}:${process.env['PATH']}`, ...login];
   const command = [...operator, process.execPath, resolve('dist/bin/rackwright.js')];
   return {
@@ -63,7 +63,7 @@ export async function openHall(bmc: { readonly port: number } & Record<string, u
     startBoard: async (program: string, args: readonly string[]) => {
       const board = network.start(program, args);
       const listens = network.start('sh', ['-c', `until ss -Hlntu sport ${bmc.port} | grep .; do sleep 0.2; done`]);
-      await listens.until(`${program} listens`, patienceMillis, (printed) => printed || undefined);
+      await listens.until(`${program} listens`, timeoutMillis, (printed) => printed || undefined);
       return { close: () => board.stop() };
     },
   };
@@ -71,7 +71,7 @@ export async function openHall(bmc: { readonly port: number } & Record<string, u
 
 /** The first defined result of `find` over a command's events. */
 export const firstOf = <T>(command: RunningProgram, what: string, find: (event: StampedEvent) => T | undefined) =>
-  command.until(what, patienceMillis, (printed) =>
+  command.until(what, timeoutMillis, (printed) =>
     (printed.match(/^\{.*\}\n/gm) ?? [])
       .map((line) => find(JSON.parse(line) as StampedEvent))
       .find((found) => found !== undefined),

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
-import { boardLogin, startIpmiBoard, startSushy } from '../../interop/bmc/start-boards.ts';
+import { bmcLogin, startIpmiSim, startSushy } from '../../interop/bmc/start-boards.ts';
 import { makeUki } from '../make-uki.ts';
 import { serverAddress } from '../provisioning-network.ts';
-import { firstOf, mac, net, openHall, patienceMillis, uuid } from './open-hall.ts';
+import { firstOf, mac, net, openBmcLab, timeoutMillis, uuid } from './open-hall.ts';
 
 const commandLine = 'console=ttyS0 quiet panic=1 no_timer_check talos.platform=metal';
 const machine = [
@@ -24,15 +24,15 @@ while /bin/busybox sleep 1; do
 done
 `;
 
-async function fence({ rackwright }: Awaited<ReturnType<typeof openHall>>): Promise<void> {
+async function fence({ rackwright }: Awaited<ReturnType<typeof openBmcLab>>): Promise<void> {
   const off = rackwright('power', 'off', 'cp-1', '--yes');
   const end = await firstOf(off, 'power off ends', (event) => (event.type === 'run.finished' ? event : undefined));
   expect(end).toMatchObject({ exitCode: 0 });
 }
 
-describe('up with a third-party BMC', { timeout: 2 * patienceMillis }, () => {
+describe('up with a third-party BMC', { timeout: 2 * timeoutMillis }, () => {
   it('ipmi_sim: powers on, network-boots, verifies by console and fences a machine with a simulated Talos API', async () => {
-    const hall = await openHall({ through: 'ipmi', port: 623 });
+    const hall = await openBmcLab({ through: 'ipmi', port: 623 });
     const { folder, network } = hall;
     const talos = network.start(process.execPath, [
       join(import.meta.dirname, 'talos-program.ts'),
@@ -42,11 +42,11 @@ describe('up with a third-party BMC', { timeout: 2 * patienceMillis }, () => {
     ]);
     const fingerprint = await talos.until(
       'Talos is up',
-      patienceMillis,
+      timeoutMillis,
       (said) => /fingerprint (\S+)\n/.exec(said)?.[1],
     );
     await makeUki(folder, 'amd64', commandLine, { service: playTalos(fingerprint) });
-    const board = await startIpmiBoard(folder, { port: 623, serialPort: 7000, machine }, hall.startBoard);
+    const board = await startIpmiSim(folder, { port: 623, serialPort: 7000, machine }, hall.startBoard);
     onTestFinished(() => board.close());
 
     const up = hall.rackwright('up', '--yes');
@@ -56,7 +56,7 @@ describe('up with a third-party BMC', { timeout: 2 * patienceMillis }, () => {
         event.type === 'plan.proposed' ? event.plan.machines[0]?.known : undefined,
       ),
       shown
-        .until('the console names the certificate', patienceMillis, (text) => text.includes(fingerprint) || undefined)
+        .until('the console names the certificate', timeoutMillis, (text) => text.includes(fingerprint) || undefined)
         .then(() => talos.type('\n')),
     ]);
     await up.stop();
@@ -72,14 +72,14 @@ describe('up with a third-party BMC', { timeout: 2 * patienceMillis }, () => {
 
   it('sushy-tools: sets network boot, powers on and fences the machine', async () => {
     const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
-    const hall = await openHall({ port: 443, certificate: new X509Certificate(identity.cert).fingerprint256 });
+    const hall = await openBmcLab({ port: 443, certificate: new X509Certificate(identity.cert).fingerprint256 });
     await makeUki(hall.folder, 'amd64', commandLine);
     await startSushy(hall.folder, { port: 443, identity, uuids: [uuid] }, hall.startBoard);
-    const asking = ['-sk', '-w', 'END', '-u', `${boardLogin.user}:${boardLogin.password}`];
+    const asking = ['-sk', '-w', 'END', '-u', `${bmcLogin.user}:${bmcLogin.password}`];
     const system = () =>
       hall.network
         .start('curl', [...asking, `https://127.0.0.1/redfish/v1/Systems/${uuid}`])
-        .until('sushy answers', patienceMillis, (text) =>
+        .until('sushy answers', timeoutMillis, (text) =>
           text.endsWith('END') ? (JSON.parse(text.slice(0, -3)) as unknown) : undefined,
         );
 

@@ -13,13 +13,13 @@ import type { RunProgram } from '../../../core/ports.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { ipmiConsole, ipmiPower, type MachinePower, redfishPower } from '../../../pxe/index.ts';
 import { bootFromMenu } from '../../../rack/power/boot-from-menu.ts';
-import { switchOff } from '../../../rack/power/switch-off.ts';
-import { switchOn } from '../../../rack/power/switch-on.ts';
+import { powerOffStep } from '../../../rack/power/switch-off.ts';
+import { powerOnStep } from '../../../rack/power/switch-on.ts';
 import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
 import { freePorts } from '../../peers/free-ports.ts';
 import { machineWithMenu } from './board-machines.ts';
-import { type Board, boardLogin, startIpmiBoard, startSushy } from './start-boards.ts';
+import { type BmcEmulator, bmcLogin, startIpmiSim, startSushy } from './start-boards.ts';
 
 const { signal } = new AbortController();
 const opened: { close(): Promise<void> }[] = [];
@@ -34,7 +34,7 @@ async function folder(): Promise<string> {
 }
 
 /** Resolves once the BMC responds. */
-async function answering(board: Board, power: MachinePower): Promise<void> {
+async function answering(board: BmcEmulator, power: MachinePower): Promise<void> {
   opened.push(board);
   while (!(await power.status(signal).then(Boolean, () => false))) await nodeClock.sleep(millis(200));
 }
@@ -64,16 +64,16 @@ describe('a third-party BMC', () => {
     const uuids = ['4c4c4544-0051-3010-8052-b4c04f4e3732', '4c4c4544-0051-3010-8052-b4c04f4e3733'] as const;
     const certificate = new X509Certificate(identity.cert).fingerprint256;
     const place = { address: '127.0.0.1', port, certificate, by: 'sushy-tools' };
-    const powers = uuids.map((uuid) => redfishPower({ ...place, login: boardLogin, uuid }, askPinned));
+    const powers = uuids.map((uuid) => redfishPower({ ...place, login: bmcLogin, uuid }, askPinned));
     const [power, other] = powers as [MachinePower, MachinePower];
     await answering(await startSushy(await folder(), { port, identity, uuids }), power);
 
     const wrong = redfishPower({ ...place, login: { user: 'operator', password: 'x' }, uuid: uuids[0] }, askPinned);
     await expect(wrong.on(signal)).rejects.toMatchObject({ code: 'pxe/power-login-refused' });
     await power.bootFromNetworkOnce(signal);
-    expect(await run([switchOn({ ...common, entry, power, fromNetwork: true })])).toEqual(['switch-on/cp-1']);
+    expect(await run([powerOnStep({ ...common, entry, power, fromNetwork: true })])).toEqual(['switch-on/cp-1']);
     expect([await power.status(signal), await other.status(signal)]).toEqual(['on', 'off']);
-    await run([switchOff({ ...common, name: 'cp-1', power, how: 'hard' })]);
+    await run([powerOffStep({ ...common, name: 'cp-1', power, how: 'hard' })]);
     expect(await power.status(signal)).toBe('off');
   });
 
@@ -82,7 +82,7 @@ describe('a third-party BMC', () => {
     timeout: 240_000,
   }, async () => {
     const [port = 0, serialPort = 0] = await freePorts(2);
-    const place = { address: '127.0.0.1', port, login: boardLogin, by: 'ipmi_sim' };
+    const place = { address: '127.0.0.1', port, login: bmcLogin, by: 'ipmi_sim' };
     const titles = ['v1.13.9', 'v1.13.8'].flatMap((version) => [
       `Talos (${version})`,
       `Talos (${version}) (Reset system disk)`,
@@ -99,7 +99,7 @@ describe('a third-party BMC', () => {
       }, tried.signal);
     const power = { ...ipmiPower(place, runIpmitool), followConsole };
     opened.push({ close: async () => tried.abort() });
-    await answering(await startIpmiBoard(await folder(), { port, serialPort, machine }), power);
+    await answering(await startIpmiSim(await folder(), { port, serialPort, machine }), power);
     await bootFromMenu({ ...entry, power, wanted: { version: 'v1.13.8', entry: undefined }, clock: nodeClock }, signal);
     expect(/system-\d/.exec(shown)?.[0]).toBe('system-2');
   });

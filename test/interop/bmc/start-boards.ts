@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { pythonWith } from '../../peers/python-with.ts';
 
 /** A running third-party BMC emulator. */
-export interface Board {
+export interface BmcEmulator {
   close(): Promise<void>;
 }
 
 /** Starts a BMC emulator, by default in this network namespace. */
-export type StartProgram = (program: string, args: readonly string[]) => Promise<Board>;
+export type StartProgram = (program: string, args: readonly string[]) => Promise<BmcEmulator>;
 
-export const boardLogin = { user: 'operator', password: 'secret' };
+export const bmcLogin = { user: 'operator', password: 'secret' };
 /** The same login with the bcrypt hash that sushy-tools requires. */
 const hashed = 'operator:$2b$04$nW3kHkUPmD5E2jQygYm65OYG16TK0aQl9uZZNURYaDihBTN7mA4Cq\n';
 
@@ -21,7 +21,7 @@ export async function startSushy(
   folder: string,
   { port, identity, uuids }: { port: number; identity: { cert: string; key: string }; uuids: readonly string[] },
   start: StartProgram = run,
-): Promise<Board> {
+): Promise<BmcEmulator> {
   const systems = uuids.map((uuid) => ({ uuid, name: uuid, power_state: 'Off', nics: [] }));
   await mkdir(join(folder, 'state'));
   const files = {
@@ -43,11 +43,11 @@ export async function startSushy(
 /**
  * Starts OpenIPMI's ipmi_sim, controlling a QEMU machine that runs while powered on. `machine` holds the QEMU flags.
  */
-export async function startIpmiBoard(
+export async function startIpmiSim(
   folder: string,
   { port, serialPort, machine }: { port: number; serialPort: number; machine: string },
   start: StartProgram = run,
-): Promise<Board> {
+): Promise<BmcEmulator> {
   const auth = 'none md2 md5 straight';
   const files = {
     'lan.conf': `name "board"
@@ -59,7 +59,7 @@ set_working_mc 0x20
 ${['callback', 'user', 'operator', 'admin'].map((level) => `    allowed_auths_${level} ${auth}\n`).join('')}  endlan
   chassis_control "${folder}/chassis"
   sol "tcp:127.0.0.1:${serialPort}" 115200
-  user 2 true "${boardLogin.user}" "${boardLogin.password}" admin 10 ${auth}
+  user 2 true "${bmcLogin.user}" "${bmcLogin.password}" admin 10 ${auth}
 `,
     'board.emu': `mc_setbmc 0x20
 mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02
@@ -102,7 +102,7 @@ done
   };
 }
 
-async function run(program: string, args: readonly string[]): Promise<Board> {
+async function run(program: string, args: readonly string[]): Promise<BmcEmulator> {
   const child = spawn(program, args, { stdio: 'ignore' });
   await once(child, 'spawn');
   return {

@@ -5,10 +5,10 @@ import { encodeDhcp } from '../../../pxe/dhcp/encode-dhcp.ts';
 import { ovmfPxeDiscover } from '../../../pxe/ovmf-requests.fixture.ts';
 
 const [address = '', lastOctet = '1'] = process.argv.slice(2);
-const everybody = '255.255.255.255';
+const broadcastAddress = '255.255.255.255';
 const replied = Promise.withResolvers<string>();
-const ears = await nodeNetwork.openUdp({
-  address: everybody,
+const receiver = await nodeNetwork.openUdp({
+  address: broadcastAddress,
   port: 68,
   shared: true,
   onMessage: (bytes) => {
@@ -16,7 +16,7 @@ const ears = await nodeNetwork.openUdp({
     replied.resolve(`${siaddr} ${file}`);
   },
 });
-const mouth = await nodeNetwork.openUdp({
+const sender = await nodeNetwork.openUdp({
   address,
   port: 68,
   shared: true,
@@ -24,6 +24,6 @@ const mouth = await nodeNetwork.openUdp({
   onMessage: () => undefined,
 });
 const chaddr = Uint8Array.of(2, 0, 0, 0, 0, Number(lastOctet));
-mouth.send(encodeDhcp({ ...packetOf(ovmfPxeDiscover), chaddr }), { address: everybody, port: 67 });
+sender.send(encodeDhcp({ ...packetOf(ovmfPxeDiscover), chaddr }), { address: broadcastAddress, port: 67 });
 process.stdout.write(`${await replied.promise}\n`);
-await Promise.all([ears.close(), mouth.close()]);
+await Promise.all([receiver.close(), sender.close()]);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
-import { whyNotSigned } from '../../../pxe/assets/authenticode.ts';
+import { findSignatureProblem } from '../../../pxe/assets/authenticode.ts';
 import { peImage } from '../../../pxe/assets/pe.fixture.ts';
 import { readUki } from '../../../pxe/assets/read-uki.ts';
 import { runClient } from './run-client.ts';
@@ -91,7 +91,7 @@ async function whyNot(name: string): Promise<string | undefined> {
   const file = await nodeFiles.open(at(name));
   if (uki === undefined || file === undefined) throw new Error(`${name} is not an EFI program`);
   try {
-    return await whyNotSigned(file, uki.image, await readFile(at('factory.pem'), 'utf8'));
+    return await findSignatureProblem(file, uki.image, await readFile(at('factory.pem'), 'utf8'));
   } finally {
     await file.close();
   }

@@ -203,17 +203,17 @@ describe('in full mode', () => {
 
   it('refuses to start alongside another DHCP server unless that is allowed', async () => {
     await startDnsmasq();
-    server = await lab.startServer({ mode: 'full', networks: [near], besideOthers: false });
+    server = await lab.startServer({ mode: 'full', networks: [near], allowOtherServers: false });
     expect(linesOf(server.printed).find(({ type }) => type === 'fault')).toMatchObject({
       code: 'pxe/other-dhcp-server',
       message: expect.stringContaining(otherServerAddress) as string,
     });
-    server = await lab.startServer({ mode: 'full', networks: [near], besideOthers: true });
+    server = await lab.startServer({ mode: 'full', networks: [near], allowOtherServers: true });
     expect(linesOf(server.printed).at(-1)).toMatchObject({ type: 'listening' });
   });
 
   it('starts when no other DHCP server responds', async () => {
-    server = await lab.startServer({ mode: 'full', networks: [near], besideOthers: false });
+    server = await lab.startServer({ mode: 'full', networks: [near], allowOtherServers: false });
     expect(linesOf(server.printed).at(-1)).toMatchObject({ type: 'listening' });
   });
 });

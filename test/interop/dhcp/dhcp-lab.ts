@@ -88,7 +88,13 @@ export class DhcpLab {
   /** Starts the Rackwright DHCP server, and resolves when it listens or reports a fault. */
   async startServer(options: Partial<DhcpProgramOptions> & Pick<DhcpProgramOptions, 'mode'>): Promise<RunningProgram> {
     const program = join(import.meta.dirname, 'dhcp-server-program.ts');
-    const all = { serverAddress, networks: [], path: join(this.directory, 'leases'), besideOthers: true, ...options };
+    const all = {
+      serverAddress,
+      networks: [],
+      path: join(this.directory, 'leases'),
+      allowOtherServers: true,
+      ...options,
+    };
     const server = this.start('srv', process.execPath, [program, JSON.stringify(all)]);
     await untilLine(server, 'our server listens', ({ type }) => type === 'listening' || type === 'fault');
     return server;

@@ -20,7 +20,7 @@ export interface DhcpProgramOptions {
   readonly networks: readonly LeaseNetworkOptions[];
   /** The lease file. */
   readonly path: string;
-  readonly besideOthers: boolean;
+  readonly allowOtherServers: boolean;
 }
 
 const options = JSON.parse(process.argv[2] ?? '{}') as DhcpProgramOptions;
@@ -48,13 +48,20 @@ const watchedNetwork: Network = {
 };
 
 try {
-  const { serverAddress, networks, path, besideOthers } = options;
+  const { serverAddress, networks, path, allowOtherServers } = options;
   const ports = { network: watchedNetwork, files: nodeFiles, clock: nodeClock, random: nodeRandom, emit: print };
   const mode =
     options.mode === 'full'
       ? ({
           kind: 'full',
-          ...(await openDhcpServer({ ...ports, interfaceName: 'br0', serverAddress, networks, path, besideOthers })),
+          ...(await openDhcpServer({
+            ...ports,
+            interfaceName: 'br0',
+            serverAddress,
+            networks,
+            path,
+            allowOtherServers,
+          })),
         } as const)
       : ({ kind: options.mode } as const);
   await serveDhcp({

@@ -4,14 +4,18 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { copyToBucket, findCopies, pruneCopies } from '../../../agent/etcd/backup/bucket/copy-to-bucket.ts';
+import {
+  copyToBucket,
+  listBucketBackups,
+  pruneBucketBackups,
+} from '../../../agent/etcd/backup/bucket/copy-to-bucket.ts';
 import { fetchBackup } from '../../../agent/etcd/backup/bucket/fetch-backup.ts';
 import { type Bucket, openBucket } from '../../../agent/etcd/backup/bucket/open-bucket.ts';
 import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
-import { createSealIdentity, sealStream } from '../../../talos/index.ts';
+import { createAgeIdentity, encryptStream } from '../../../talos/index.ts';
 import { pythonWith } from '../../peers/python-with.ts';
 
 const { signal } = new AbortController();
@@ -60,7 +64,7 @@ afterAll(async () => {
 });
 
 it('a third-party S3 server stores a backup, returns it intact, and is pruned by the retention rules', async () => {
-  const identity = await createSealIdentity();
+  const identity = await createAgeIdentity();
   const { gunzipSync } = await import('node:zlib');
   const clear = gunzipSync(await readFile(snapshot));
   const bucket = bucketWith();
@@ -68,7 +72,7 @@ it('a third-party S3 server stores a backup, returns it intact, and is pruned by
     const path = join(folder, `rack-7-etcd-202603${day}T060000Z.db.age`);
     await writeFile(
       path,
-      sealStream(
+      encryptStream(
         (async function* () {
           yield clear;
         })(),
@@ -77,9 +81,9 @@ it('a third-party S3 server stores a backup, returns it intact, and is pruned by
     );
     expect(await copyToBucket(path, bucket, signal, ports)).toBe(bucket.addressOf(path.slice(folder.length + 1)));
   }
-  const [newest] = await findCopies('rack-7', bucket, signal);
-  await pruneCopies({ rack: 'rack-7', bucket }, { count: 2 }, newest?.path ?? '', signal);
-  const left = await findCopies('rack-7', bucket, signal);
+  const [newest] = await listBucketBackups('rack-7', bucket, signal);
+  await pruneBucketBackups({ rack: 'rack-7', bucket }, { count: 2 }, newest?.path ?? '', signal);
+  const left = await listBucketBackups('rack-7', bucket, signal);
   expect(left.map(({ takenAt }) => takenAt.slice(0, 10))).toEqual(['2026-03-03', '2026-03-02']);
 
   // The newest backup is now corrupt; the previous one is intact.

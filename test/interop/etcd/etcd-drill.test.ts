@@ -4,14 +4,14 @@ import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { drillRestore } from '../../../agent/etcd/backup/drill/drill-restore.ts';
-import { recallDrill } from '../../../agent/etcd/backup/drill/last-drill.ts';
-import { inScratchFolderFor } from '../../../bin/adapters/files/in-scratch-folder.ts';
+import { readLastDrill } from '../../../agent/etcd/backup/drill/last-drill.ts';
+import { tempDirectoryFor } from '../../../bin/adapters/files/in-scratch-folder.ts';
 import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { runProgramFor } from '../../../bin/adapters/host/run-program.ts';
 import type { RunProgram } from '../../../core/ports.ts';
-import { createSealIdentity, sealStream } from '../../../talos/index.ts';
+import { createAgeIdentity, encryptStream } from '../../../talos/index.ts';
 
 let folder: string;
 let identity: string;
@@ -25,7 +25,7 @@ const drill = (runProgram: RunProgram) =>
     {
       ...{ files: nodeFiles, largeFiles: nodeLargeFiles, clock: nodeClock, runProgram },
       inScratchFolder: (use) =>
-        inScratchFolderFor(undefined)((path) => {
+        tempDirectoryFor(undefined)((path) => {
           scratch.push(path);
           return use(path);
         }),
@@ -38,9 +38,9 @@ async function* once(bytes: Uint8Array) {
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'rackwright-drill-'));
-  identity = await createSealIdentity();
+  identity = await createAgeIdentity();
   const clear = gunzipSync(await readFile('cluster/etcd-snapshot/testdata/one-member.db.gz'));
-  await writeFile(join(folder, 'rack-7-etcd-20260301T000000Z.db.age'), sealStream(once(clear), identity));
+  await writeFile(join(folder, 'rack-7-etcd-20260301T000000Z.db.age'), encryptStream(once(clear), identity));
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -52,7 +52,7 @@ it('restores a real etcd from the newest backup and leaves no plaintext behind',
     by: expect.stringMatching(/^etcd 3\./) as string,
   });
   expect(done.keys).toBeGreaterThan(0);
-  expect(await recallDrill(folder, nodeFiles)).toEqual(done);
+  expect(await readLastDrill(folder, nodeFiles)).toEqual(done);
   expect(scratch).toHaveLength(1);
   for (const path of scratch) await expect(stat(path)).rejects.toThrow(basename(path));
 });

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { defragmentPlan, type EtcdFile } from '../../../agent/etcd/defrag/defragment-plan.ts';
+import { type DefragmentMember, defragmentPlan } from '../../../agent/etcd/defrag/defragment-plan.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
@@ -34,7 +34,7 @@ const statusOf = async ({ etcdctl }: RealMember) => {
 };
 
 /** The Talos etcd calls, implemented with etcdctl. */
-const fileOf = (member: RealMember): EtcdFile => ({
+const fileOf = (member: RealMember): DefragmentMember => ({
   name: member.name,
   async status() {
     return { leader: 1n, sizeBytes: BigInt((await statusOf(member)).dbSize) };

@@ -3,9 +3,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { handOver } from '../../../agent/disruption/forfeit-leadership.ts';
-import { reasonNotToStop } from '../../../agent/disruption/gates/etcd-majority-gate.ts';
-import { type AskTalos, askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { forfeitEtcdLeadership } from '../../../agent/disruption/forfeit-leadership.ts';
+import { quorumBlocker } from '../../../agent/disruption/gates/etcd-majority-gate.ts';
+import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
 import { freeUrl, type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
 import { statusOfMember, talosOfMember } from './talos-of-member.ts';
 
@@ -33,15 +33,15 @@ const memberOf = (name: string): RealMember => {
 };
 
 const talos = (member: RealMember) => talosOfMember(member, members);
-const ask: AskTalos = ({ name }, use) => use(talos(memberOf(name)));
+const ask: UseEtcdClient = ({ name }, use) => use(talos(memberOf(name)));
 const entries = names.map((name, at) => ({
   ...{ name, role: 'controlplane' as const, address: `10.0.0.${at + 1}`, disk: { serial: name } },
 }));
 
 /** For each member, why it must not be stopped, or `may go`. */
 async function judge(): Promise<readonly string[]> {
-  const cluster = await askEtcdCluster(entries, ask, signal);
-  return names.map((name) => reasonNotToStop(cluster, name)?.reason ?? 'may go');
+  const cluster = await queryEtcdCluster(entries, ask, signal);
+  return names.map((name) => quorumBlocker(cluster, name)?.reason ?? 'may go');
 }
 
 /** Each test restores the state that it changed. */
@@ -57,11 +57,11 @@ describe('a real three-member etcd', () => {
       return names[ids.indexOf(leader!)];
     };
     const before = await leads();
-    await handOver(talos(memberOf(before!)), signal);
+    await forfeitEtcdLeadership(talos(memberOf(before!)), signal);
     const after = await leads();
     expect(names).toContain(after);
     expect(after).not.toBe(before);
-    await handOver(talos(memberOf(before!)), signal);
+    await forfeitEtcdLeadership(talos(memberOf(before!)), signal);
     expect(await leads()).toBe(after);
   });
 

@@ -3,14 +3,14 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { keepSnapshot } from '../../../agent/etcd/backup/keep-snapshot.ts';
+import { saveSnapshot } from '../../../agent/etcd/backup/keep-snapshot.ts';
 import { openBackup } from '../../../agent/etcd/backup/open-backup.ts';
 import { chooseBackup } from '../../../agent/recover/restore/source/choose-backup.ts';
-import { keepSurvivorData } from '../../../agent/recover/restore/source/keep-survivor-data.ts';
+import { saveSurvivorData } from '../../../agent/recover/restore/source/keep-survivor-data.ts';
 import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { createSealIdentity, type TalosClient } from '../../../talos/index.ts';
+import { createAgeIdentity, type TalosClient } from '../../../talos/index.ts';
 import { talosFailed } from '../../../talos/wire/talos-faults.ts';
 import { VirtualClock } from '../../fakes/virtual-clock.ts';
 import { freeUrl, type RealMember, runEtcdctl, startEtcd, stopEtcd } from './real-etcd.ts';
@@ -64,17 +64,17 @@ it.each([
     } as unknown as TalosClient;
     const machines = names.map((name) => ({ name, role: 'controlplane' }));
     const spec = { name: 'rack-1', machines } as unknown as RackSpec;
-    const identities = [await createSealIdentity()] as const;
+    const identities = [await createAgeIdentity()] as const;
     const ports = { files: nodeFiles, largeFiles: nodeLargeFiles, clock: new VirtualClock() };
     const { signal } = new AbortController();
-    const path = await keepSurvivorData(
+    const path = await saveSurvivorData(
       { machine: survivor.name, client },
       { spec, identities, folder: directory, signal },
       ports,
     );
     // A member that was partitioned earlier supplies its stale state later, and again on every run.
     for (let runs = 0; runs < 7; runs++)
-      await keepSnapshot(
+      await saveSnapshot(
         { machine: 'cp-2', pieces: createReadStream(behind) },
         { spec, identities, folder: directory, signal },
         ports,

@@ -2,7 +2,7 @@ import type { TalosClient } from '../../../talos/index.ts';
 import { type RealMember, stopEtcd } from './real-etcd.ts';
 
 /** Runs etcdctl with JSON output. 64-bit IDs are quoted first, because JSON numbers would lose precision. */
-const askJson = async ({ etcdctl }: RealMember, ...words: readonly string[]): Promise<unknown> =>
+const etcdctlJson = async ({ etcdctl }: RealMember, ...words: readonly string[]): Promise<unknown> =>
   JSON.parse((await etcdctl(...words, '-w', 'json')).replaceAll(/":(\d{16,})/g, '":"$1"'));
 
 interface Listed {
@@ -13,7 +13,7 @@ interface Listed {
     readonly isLearner?: boolean;
   }[];
 }
-interface Told {
+interface EndpointStatus {
   readonly Status: {
     readonly header: { readonly member_id: string };
     readonly leader?: string;
@@ -21,7 +21,7 @@ interface Told {
   };
 }
 export const statusOfMember = async (member: RealMember) => {
-  const [told] = (await askJson(member, 'endpoint', 'status')) as Told[];
+  const [told] = (await etcdctlJson(member, 'endpoint', 'status')) as EndpointStatus[];
   if (told === undefined) throw new Error('etcd returned no status');
   const { header, leader, errors = [] } = told.Status;
   return { memberId: BigInt(header.member_id), leader: leader === undefined ? undefined : BigInt(leader), errors };
@@ -31,7 +31,7 @@ export const statusOfMember = async (member: RealMember) => {
 export const talosOfMember = (member: RealMember, members: readonly RealMember[]) =>
   ({
     etcdMembers: async () =>
-      ((await askJson(member, 'member', 'list')) as Listed).members.map((one) => ({
+      ((await etcdctlJson(member, 'member', 'list')) as Listed).members.map((one) => ({
         ...{ id: BigInt(one.ID), hostname: one.name ?? '', peerUrls: one.peerURLs },
         isLearner: one.isLearner ?? false,
       })),

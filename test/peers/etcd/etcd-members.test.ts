@@ -2,10 +2,10 @@ import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { reasonNotToStop } from '../../../agent/disruption/gates/etcd-majority-gate.ts';
-import { chooseMembers } from '../../../agent/etcd/backup/choose-members.ts';
+import { quorumBlocker } from '../../../agent/disruption/gates/etcd-majority-gate.ts';
+import { rankSnapshotSources } from '../../../agent/etcd/backup/choose-members.ts';
 import { corruptMemberPlan } from '../../../agent/etcd/member/corrupt-member-plan.ts';
-import type { MemberSite } from '../../../agent/etcd/member/member-site.ts';
+import type { MemberDeps } from '../../../agent/etcd/member/member-site.ts';
 import { stuckMemberPlan } from '../../../agent/etcd/member/stuck-member-plan.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { Journal } from '../../../core/journal/journal.ts';
@@ -13,7 +13,7 @@ import { runPlan } from '../../../core/plan/run-plan.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { corruptMembers } from '../../../rack/access/corrupt-members.ts';
-import { askEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { scaledClock } from '../../../simulator/time/scaled-clock.ts';
 import { talosFailed } from '../../../talos/wire/talos-faults.ts';
 import { applyStep } from '../../fakes/apply-step.ts';
@@ -50,7 +50,7 @@ const listed = async () =>
  * etcd 3.6 with the corruption check that Talos enables, and without etcd's own quorum protection, so that ours is what
  * is tested.
  */
-async function start(count: number): Promise<MemberSite> {
+async function start(count: number): Promise<MemberDeps> {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-etcd-'));
   const names = Array.from({ length: count }, (_, at) => `cp-${at + 1}`);
   const flags = [
@@ -98,15 +98,15 @@ async function run(plan: Plan): Promise<readonly string[]> {
 }
 
 /** The five minutes have elapsed by the second poll. */
-function impatient(site: MemberSite): MemberSite {
+function impatient(testRack: MemberDeps): MemberDeps {
   let looks = 0;
-  return { ...site, clock: { monotonic: () => minutes(3 * looks++) } };
+  return { ...testRack, clock: { monotonic: () => minutes(3 * looks++) } };
 }
 
 describe('real etcd members', { timeout: 180_000 }, () => {
   it('of five: removes a stuck learner, removes a killed member only while no other is frozen, and keeps a healthy voter', async () => {
-    const site = impatient(await start(5));
-    const drop = (name: string, id: bigint) => run(stuckMemberPlan({ id, name }, site));
+    const testRack = impatient(await start(5));
+    const drop = (name: string, id: bigint) => run(stuckMemberPlan({ id, name }, testRack));
     const dead = await idOf('cp-5');
     expect(await drop('cp-5', dead)).toEqual(['agent/member-votes-again']);
 
@@ -137,19 +137,19 @@ describe('real etcd members', { timeout: 180_000 }, () => {
   ])(
     'of $count: while $apart are partitioned, no member is taken down and no snapshot comes from them',
     async ({ count, apart }) => {
-      const site = await start(count);
-      const { controlPlanes, talos } = site;
+      const testRack = await start(count);
+      const { controlPlanes, talos } = testRack;
       const { etcdctl } = memberOf('cp-3');
       network.split(apart);
       await vi.waitFor(() => etcdctl('put', 'written', 'without them'), soon);
       for (const name of apart)
         await vi.waitFor(async () => expect((await statusOfMember(memberOf(name))).leader).toBeUndefined(), soon);
 
-      const cluster = await askEtcdCluster(controlPlanes, talos, signal);
+      const cluster = await queryEtcdCluster(controlPlanes, talos, signal);
       const ill = cluster.members.filter(({ isHealthy }) => !isHealthy).map(({ hostname }) => hostname);
       expect([ill.toSorted(), cluster.isLeaderless ?? false]).toEqual([apart, false]);
-      expect(controlPlanes.filter(({ name }) => reasonNotToStop(cluster, name) === undefined)).toEqual([]);
-      const sources = (await chooseMembers(controlPlanes, talos, signal)).map(({ entry }) => entry.name);
+      expect(controlPlanes.filter(({ name }) => quorumBlocker(cluster, name) === undefined)).toEqual([]);
+      const sources = (await rankSnapshotSources(controlPlanes, talos, signal)).map(({ entry }) => entry.name);
       const others = controlPlanes.map(({ name }) => name).slice(apart.length);
       expect(sources.slice(0, others.length).toSorted()).toEqual(others);
 
@@ -159,7 +159,7 @@ describe('real etcd members', { timeout: 180_000 }, () => {
   );
 
   it('of three: a leader with a corrupt database leaves, and the others accept writes again with the correct data', async () => {
-    const site = await start(3);
+    const testRack = await start(3);
     const { etcdctl } = memberOf('cp-2');
     await etcdctl('put', '/registry/secrets/a', 'the right data');
     await etcdctl('put', '/registry/secrets/b', 'later');
@@ -176,11 +176,14 @@ describe('real etcd members', { timeout: 180_000 }, () => {
     );
     await expect(etcdctl('put', 'a', 'b')).rejects.toThrow(/corrupt cluster/);
     await etcdctl('snapshot', 'save', join(directory, 'meanwhile.db'));
-    const sources = await chooseMembers(site.controlPlanes, site.talos, signal);
+    const sources = await rankSnapshotSources(testRack.controlPlanes, testRack.talos, signal);
     expect(sources.map(({ entry }) => entry.name)).toEqual(['cp-2', 'cp-3']);
 
     const planFor = async (at: number) =>
-      corruptMemberPlan({ id: await idOf(`cp-${at + 1}`), name: `cp-${at + 1}`, entry: site.controlPlanes[at] }, site);
+      corruptMemberPlan(
+        { id: await idOf(`cp-${at + 1}`), name: `cp-${at + 1}`, entry: testRack.controlPlanes[at] },
+        testRack,
+      );
     expect(await run(await planFor(1))).toEqual(['installer/quorum-in-danger']);
     const plan = await planFor(0);
     await expect(applyStep(plan.at(-1)!)).rejects.toThrow('still has a member that it reports as corrupt');

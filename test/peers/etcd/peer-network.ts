@@ -27,8 +27,8 @@ export class PeerNetwork {
   }
 
   /** Partitions these members from the rest. They can still reach each other. */
-  split(apart: readonly string[]): void {
-    this.#apart = apart;
+  split(partitioned: readonly string[]): void {
+    this.#apart = partitioned;
     for (const [caller, wire] of this.#wires) if (this.#isCut(wire)) caller.destroy();
   }
 

@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
-import { arrangeFlux, connectKube, type KubeClient, type KubeObject, parseManifests } from '../../../cluster/index.ts';
+import {
+  adaptFluxManifest,
+  connectKube,
+  type KubeClient,
+  type KubeObject,
+  parseManifests,
+} from '../../../cluster/index.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { runFlux } from '../../../simulator/kubernetes/flux/flux-controllers.ts';
 import { serveKube } from '../../../simulator/kubernetes/kube-server.ts';
@@ -78,7 +84,7 @@ export async function startSimulatedFlux(): Promise<FluxPeer> {
   const kubeconfig = await credentials.kubeconfig(server.port);
   const client = connectKube(kubeconfig);
   const release = readFileSync(new URL('../../../simulator/flux-install.yaml', import.meta.url), 'utf8');
-  const manifest = arrangeFlux(parseManifests(release, 'flux-install.yaml'), {
+  const manifest = adaptFluxManifest(parseManifests(release, 'flux-install.yaml'), {
     cni: 'none',
     dnsDomain: 'cluster.local',
   });

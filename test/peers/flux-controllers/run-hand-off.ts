@@ -17,13 +17,17 @@ export interface HandOffRun {
   readonly leave: () => Promise<PlanResult>;
 }
 
-interface HandOffSite {
+interface HandOffCluster {
   readonly client: KubeClient;
   readonly manifest: readonly KubeObject[];
 }
 
 /** Runs these steps of the real install plan against a cluster, with the real engine and a separate journal. */
-export function runHandOff({ client, manifest }: HandOffSite, source: FluxSource, ids = ['flux/hand-off']): HandOffRun {
+export function runHandOff(
+  { client, manifest }: HandOffCluster,
+  source: FluxSource,
+  ids = ['flux/hand-off'],
+): HandOffRun {
   const plan = handOffToFlux({ kube: (use) => use(client), manifest, objects: fluxObjects(source), after: [] });
   return runSteps(plan.filter(({ id }) => ids.includes(id)));
 }
@@ -32,11 +36,11 @@ export function runHandOff({ client, manifest }: HandOffSite, source: FluxSource
 export function runSteps(plan: Plan, { pollEvery = millis(100), files = new MemoryFiles() } = {}): HandOffRun {
   const ids = plan.map(({ id }) => id);
   const waiting: { sentence: RegExp; tell: (reason: string) => void }[] = [];
-  const heard: string[] = [];
-  const hear = (event: Event) => {
+  const waitReasons: string[] = [];
+  const onEvent = (event: Event) => {
     if (event.type !== 'step.waiting') return;
-    heard.push(event.reason);
-    for (const { sentence, tell } of waiting) if (sentence.test(event.reason)) tell(event.reason);
+    waitReasons.push(event.reason);
+    for (const { sentence, tell: notify } of waiting) if (sentence.test(event.reason)) notify(event.reason);
   };
   const stop = new AbortController();
   const run = async () =>
@@ -44,7 +48,7 @@ export function runSteps(plan: Plan, { pollEvery = millis(100), files = new Memo
       plan: plan.map((step) => ({ ...step, after: step.after.filter((id) => ids.includes(id)) })),
       journal: await Journal.open('/journal', { files, clock: nodeClock }),
       clock: nodeClock,
-      emit: hear,
+      emit: onEvent,
       pollEvery,
       pause: stop.signal,
       stop: stop.signal,
@@ -53,15 +57,15 @@ export function runSteps(plan: Plan, { pollEvery = millis(100), files = new Memo
   return {
     result,
     async waitsFor(sentence) {
-      const past = heard.find((reason) => sentence.test(reason));
+      const past = waitReasons.find((reason) => sentence.test(reason));
       if (past !== undefined) return past;
       const ended = result.then(({ done, failed }): never => {
         const faults = failed.map(({ fault }) => fault.message);
         throw new Error(
-          `the run ended first (done: ${done.join()}; failed: ${faults.join()}); wait reasons:\n${heard.join('\n')}`,
+          `the run ended first (done: ${done.join()}; failed: ${faults.join()}); wait reasons:\n${waitReasons.join('\n')}`,
         );
       });
-      return Promise.race([ended, new Promise<string>((tell) => waiting.push({ sentence, tell }))]);
+      return Promise.race([ended, new Promise<string>((notify) => waiting.push({ sentence, tell: notify }))]);
     },
     async leave() {
       stop.abort();

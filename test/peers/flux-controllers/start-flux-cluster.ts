@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
-import { arrangeFlux, connectKube, type KubeClient, type KubeObject, parseManifests } from '../../../cluster/index.ts';
+import {
+  adaptFluxManifest,
+  connectKube,
+  type KubeClient,
+  type KubeObject,
+  parseManifests,
+} from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
 import { openTransport } from '../../../cluster/kube/wire/kube-transport.ts';
 import { millis } from '../../../core/values/millis.ts';
@@ -87,7 +93,7 @@ function withDefinitions(definitions: readonly KubeObject[]): readonly KubeObjec
   const others = standIn.filter(
     ({ kind, metadata }) => kind !== 'CustomResourceDefinition' || !names.has(metadata.name),
   );
-  return arrangeFlux([...definitions, ...others], { cni: 'none', dnsDomain: 'cluster.local', hasPlatform: true });
+  return adaptFluxManifest([...definitions, ...others], { cni: 'none', dnsDomain: 'cluster.local', hasPlatform: true });
 }
 
 function withToken(kubeconfig: string, token: string): string {

@@ -75,53 +75,55 @@ export async function startFluxPod(deployment: KubeObject, { programs, kubeconfi
     freeze: (name) => running.get(name)?.child.kill('SIGSTOP'),
     resume: (name) => running.get(name)?.child.kill('SIGCONT'),
     async stop() {
-      const words: string[] = [];
-      for (const container of running.values()) words.push(...(await container.end()));
+      const output: string[] = [];
+      for (const container of running.values()) output.push(...(await container.end()));
       sink.closeAllConnections();
       sink.close();
       await rm(folder, { recursive: true, force: true });
-      if (words.length > 0) throw new Error(words.join('\n'));
+      if (output.length > 0) throw new Error(output.join('\n'));
     },
   };
 }
 
 interface Container {
   readonly child: ChildProcess;
-  until(isSo: () => Promise<boolean>): Promise<void>;
+  until(condition: () => Promise<boolean>): Promise<void>;
   end(): Promise<readonly string[]>;
 }
 
 function watch(name: string, child: ChildProcess): Container {
-  let words = '';
-  const hear = (chunk: Buffer) => {
-    words = `${words}${chunk.toString()}`.slice(-4000);
+  let output = '';
+  const collect = (chunk: Buffer) => {
+    output = `${output}${chunk.toString()}`.slice(-4000);
   };
-  child.stdout?.on('data', hear);
-  child.stderr?.on('data', hear);
+  child.stdout?.on('data', collect);
+  child.stderr?.on('data', collect);
   const ended = once(child, 'exit');
   const hasEnded = () => child.exitCode !== null || child.signalCode !== null;
   return {
     child,
-    async until(isSo) {
-      while (!(await isSo())) {
-        if (hasEnded()) throw new Error(`${name} exited:\n${words}`);
+    async until(condition) {
+      while (!(await condition())) {
+        if (hasEnded()) throw new Error(`${name} exited:\n${output}`);
         await nodeClock.sleep(millis(50));
       }
     },
     async end() {
-      const byItself = hasEnded();
+      const hadExited = hasEnded();
       child.kill('SIGKILL');
       await ended;
-      return byItself ? [`${name} exited unexpectedly:\n${words}`] : [];
+      return hadExited ? [`${name} exited unexpectedly:\n${output}`] : [];
     },
   };
 }
 
 /** Maps each port of the pod to a free port, and any other port to `undefined`. */
 async function portsOf(containers: readonly unknown[]): Promise<(port: string) => string | undefined> {
-  const wished = containers.flatMap((one) => digList(one, 'ports')).map((one) => String(dig(one, 'containerPort')));
-  const free = await freePorts(wished.length);
-  const mapped = new Map(wished.map((port, at) => [port, String(free[at])]));
+  const containerPorts = containers
+    .flatMap((one) => digList(one, 'ports'))
+    .map((one) => String(dig(one, 'containerPort')));
+  const free = await freePorts(containerPorts.length);
+  const mapped = new Map(containerPorts.map((port, at) => [port, String(free[at])]));
   return (port) => mapped.get(port);
 }
 

@@ -25,8 +25,8 @@ export async function buildControlPlane(): Promise<ControlPlanePrograms> {
     const unfinished = `${folder}.${process.pid}`;
     await mkdir(dirname(folder), { recursive: true });
     // Its programs are statically linked.
-    const wishes = ['--yes', '--quiet', '--no-deps', '--override-channels', '--channel=conda-forge'];
-    await promisify(execFile)('micromamba', ['create', ...wishes, '-p', unfinished, `kubernetes-server=${release}`]);
+    const flags = ['--yes', '--quiet', '--no-deps', '--override-channels', '--channel=conda-forge'];
+    await promisify(execFile)('micromamba', ['create', ...flags, '-p', unfinished, `kubernetes-server=${release}`]);
     // Another test may have finished the download first.
     await rename(unfinished, folder).catch(() => rm(unfinished, { recursive: true }));
   }

@@ -45,8 +45,8 @@ export async function startControlPlane(
   const running = new AsyncDisposableStack();
   running.defer(() => rmSync(folder, { recursive: true, force: true }));
   const ownEtcd = `http://127.0.0.1:${etcdPort}`;
-  if (etcd === undefined) running.defer(startPart(programs.etcd, loneEtcdFlags(ownEtcd), folder));
-  running.defer(startPart(programs.apiserver, [`--etcd-servers=${etcd?.join() ?? ownEtcd}`, ...args], folder));
+  if (etcd === undefined) running.defer(startProcess(programs.etcd, loneEtcdFlags(ownEtcd), folder));
+  running.defer(startProcess(programs.apiserver, [`--etcd-servers=${etcd?.join() ?? ownEtcd}`, ...args], folder));
   return { port, stop: () => running.disposeAsync() };
 }
 
@@ -63,20 +63,20 @@ function loneEtcdFlags(url: string): readonly string[] {
  * Starts a program that cannot outlive this process. Returns a stop function, which rejects with the last output if the
  * program had already exited.
  */
-export function startPart(executable: string, args: readonly string[], cwd: string): () => Promise<void> {
+export function startProcess(executable: string, args: readonly string[], cwd: string): () => Promise<void> {
   const child = spawn('setpriv', ['--pdeathsig', 'KILL', executable, ...args], {
     cwd,
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  let words = '';
+  let output = '';
   child.stderr.on('data', (chunk: Buffer) => {
-    words = `${words}${chunk.toString()}`.slice(-4000);
+    output = `${output}${chunk.toString()}`.slice(-4000);
   });
   const ended = once(child, 'exit');
   return async () => {
-    const endedByItself = child.exitCode !== null;
+    const hadExited = child.exitCode !== null;
     child.kill('SIGKILL');
     await ended;
-    if (endedByItself) throw new Error(`${executable} exited unexpectedly:\n${words}`);
+    if (hadExited) throw new Error(`${executable} exited unexpectedly:\n${output}`);
   };
 }

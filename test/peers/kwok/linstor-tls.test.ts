@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { nodeRandom } from '../../../bin/adapters/host/node-random.ts';
-import { type KubeClient, linstorOrders, readStorage, tellLinstor } from '../../../cluster/index.ts';
+import { type KubeClient, linstorRequests, readStorage, sendToLinstor } from '../../../cluster/index.ts';
 import { createLeaf } from '../../../talos/keys/certificates/certificate.ts';
 import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { linstorAnswer } from '../../recorded/recorded-storage.ts';
@@ -93,8 +93,8 @@ it('reads from a LINSTOR that requires client certificates', async () => {
 });
 
 it('sends it write requests', async () => {
-  const order = linstorOrders.attachCopy('vol1', 'n1');
-  await tellLinstor(kube, order);
+  const order = linstorRequests.reattachReplica('vol1', 'n1');
+  await sendToLinstor(kube, order);
   expect(heard).toContain(`PUT ${order.path} application/json ${JSON.stringify(order.body)}`);
 });
 

@@ -8,7 +8,7 @@ const serves = ({ metadata, status }: V1Pod) =>
 const appOf = ({ metadata }: V1Pod) => metadata?.labels?.['app'] ?? '';
 
 /** Observes every pod change on the watch stream of an API server, without using Rackwright's code. */
-export class PodWitness {
+export class PodWatcher {
   /** The lowest number of ready pods of each app, sampled whenever one of them stopped being ready. */
   readonly fewest = new Map<string, number>();
   /** The stream has ended, so later changes were missed. */

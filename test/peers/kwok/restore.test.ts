@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { holdControllers, releaseControllers } from '../../../agent/recover/restore/controllers/hold-controllers.ts';
+import { pauseControllers, resumeControllers } from '../../../agent/recover/restore/controllers/hold-controllers.ts';
 import { volumesGate } from '../../../agent/recover/restore/controllers/volumes-gate.ts';
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import type { Step } from '../../../core/plan/step.ts';
@@ -55,11 +55,11 @@ it('Flux and LINSTOR are scaled to zero while held, and back to their replica co
   ];
   for (const one of all) await client.apply(one);
   await untilPods('flux', 'linstor', 'linstor', 'shop');
-  await applyStep(holdControllers(kube, []));
-  await untilDone(holdControllers(kube, []));
+  await applyStep(pauseControllers(kube, []));
+  await untilDone(pauseControllers(kube, []));
   await untilPods('shop');
-  await applyStep(releaseControllers(kube, []));
-  await untilDone(releaseControllers(kube, []));
+  await applyStep(resumeControllers(kube, []));
+  await untilDone(resumeControllers(kube, []));
   await untilPods('flux', 'linstor', 'linstor', 'shop');
   // `up` applies Flux again, never with force.
   for (const one of all) await client.apply(one);

@@ -6,7 +6,7 @@ import { connectKube, type KubeClient } from '../../../cluster/index.ts';
 import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
-import { startControlPlane, startPart } from '../kube-apiserver/start-control-plane.ts';
+import { startControlPlane, startProcess } from '../kube-apiserver/start-control-plane.ts';
 import { buildKwok } from './build-kwok.ts';
 
 /**
@@ -43,11 +43,11 @@ export async function startCluster(
   const alone = [access, '--leader-elect=false', '--secure-port=0', '--kube-api-qps=500', '--kube-api-burst=1000'];
   const controllers =
     '--controllers=deployment,replicaset,statefulset,daemonset,disruption,nodelifecycle,serviceaccount';
-  opened.defer(startPart(programs.controllerManager, [...alone, controllers], directory));
-  opened.defer(startPart(programs.scheduler, alone, directory));
+  opened.defer(startProcess(programs.controllerManager, [...alone, controllers], directory));
+  opened.defer(startProcess(programs.scheduler, alone, directory));
   const stages = `--config=${resolve('test/peers/kwok/stages.yaml')}`;
   opened.defer(
-    startPart(
+    startProcess(
       kwok,
       [access, stages, ...kwokFlags, '--manage-all-nodes', '--node-lease-duration-seconds=40'],
       directory,

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { digText, isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
 import { expectExit } from '../../sim/site/expect-exit.ts';
-import { startLargeSite } from '../../sim/site/start-large-site.ts';
-import type { Site, SiteRun } from '../../sim/site/start-site.ts';
-import { PodWitness } from './pod-witness.ts';
+import { startLargeTestRack } from '../../sim/site/start-large-site.ts';
+import type { CommandRun, TestRack } from '../../sim/site/start-site.ts';
+import { PodWatcher } from './pod-witness.ts';
 import { startCluster } from './start-cluster.ts';
 
 const nodes = Array.from({ length: 60 }, (_, at) => `m-${String(at + 1).padStart(4, '0')}`);
@@ -30,8 +30,8 @@ function budget(app: string, minAvailable: number): KubeObject {
 }
 
 const opened = new AsyncDisposableStack();
-const witness = new PodWitness();
-let site: Site;
+const witness = new PodWatcher();
+let testRack: TestRack;
 let kube: KubeClient;
 const untilServing = (pods: number) => vi.waitFor(() => expect(witness.serving()).toBe(pods), { timeout: 180_000 });
 
@@ -52,24 +52,24 @@ beforeAll(async () => {
     await kube.apply(budget(app, minAvailable));
   }
   await untilServing(600);
-  site = await startLargeSite({ machines: nodes.length, speed: 10 });
-  opened.defer(() => site.close());
-  expectExit(await site.up(['--yes', '--parallel', '60']), 0);
+  testRack = await startLargeTestRack({ machines: nodes.length, speed: 10 });
+  opened.defer(() => testRack.close());
+  expectExit(await testRack.up(['--yes', '--parallel', '60']), 0);
   // The machines stay simulated, but from here on the command reaches the real Kubernetes.
-  await writeFile(join(site.folder, 'demo.kubeconfig'), cluster.kubeconfig);
-  await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+  await writeFile(join(testRack.folder, 'demo.kubeconfig'), cluster.kubeconfig);
+  await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
 });
 afterAll(() => opened.disposeAsync());
 
 const command = ['upgrade', 'rack.yaml', '--only', 'os', '--yes'];
 const cordoned = async () => (await kube.list('v1', 'Node')).filter(isCordoned).map(({ metadata }) => metadata.name);
-const written = () => [...site.rack.statistics().machines.values()].flatMap(({ upgrades }) => upgrades);
-const reasons = ({ events }: SiteRun) =>
+const written = () => [...testRack.rack.statistics().machines.values()].flatMap(({ upgrades }) => upgrades);
+const reasons = ({ events }: CommandRun) =>
   events.flatMap((event) => (event.type === 'step.waiting' || event.type === 'plan.doubted' ? [event.reason] : []));
 /** Starts an upgrade of one machine, and interrupts it when it waits for that reason. */
 const leftAt = (machine: string, reason: RegExp) => {
   let isLeft = false;
-  return site.run([...command, '--machine', machine], {
+  return testRack.run([...command, '--machine', machine], {
     onEvent(event, interrupt) {
       if (isLeft || event.type !== 'step.waiting' || !reason.test(event.reason)) return;
       isLeft = true;
@@ -122,10 +122,10 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
     await untilServing(601);
     const aboard = new Set<string>();
     for (const name of nodes)
-      site.rack.machine(name).disks[0]!.install!.boot.onWritten = () => {
+      testRack.rack.machine(name).disks[0]!.install!.boot.onWritten = () => {
         for (const app of witness.appsOn(name)) aboard.add(app);
       };
-    const run = await site.run([...command, '--workers', '34%']);
+    const run = await testRack.run([...command, '--workers', '34%']);
     expectExit(run, 0);
     await untilServing(601);
     expect(witness.isCutOff).toBe(false);

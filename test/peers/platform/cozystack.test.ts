@@ -8,7 +8,7 @@ import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';
-import { report } from './play-containers.ts';
+import { markReady } from './play-containers.ts';
 import { definitions } from './stand-ins.ts';
 import { soon } from './start-empty-cluster.ts';
 
@@ -45,7 +45,7 @@ const release = (name: string, of?: string, needs: string[] = []): KubeObject =>
 });
 const make = (object: KubeObject) => vi.waitFor(() => client.apply(object), soon);
 const ready = (object: KubeObject) =>
-  report(
+  markReady(
     object,
     { ...object, condition: 'Ready' },
     transport,

@@ -15,11 +15,11 @@ export const helmRelease = ['helm.toolkit.fluxcd.io/v2', 'HelmRelease'] as const
 export const kustomization = ['kustomize.toolkit.fluxcd.io/v1', 'Kustomization'] as const;
 
 /** Waits until exactly these layers are not ready, with these messages. */
-export const expectOpen = (rack: RackSpec, client: KubeClient, open: Readonly<Record<string, RegExp>> = {}) =>
+export const expectNotReady = (rack: RackSpec, client: KubeClient, open: Readonly<Record<string, RegExp>> = {}) =>
   vi.waitFor(async () => {
     const layers = (await readPlatform(rack, client)).filter(({ state }) => state !== 'ready');
-    const wished = Object.entries(open).map(([id, says]) => [id, expect.stringMatching(says) as unknown]);
-    expect(Object.fromEntries(layers.map(({ id, says }) => [id, says]))).toEqual(Object.fromEntries(wished));
+    const expected = Object.entries(open).map(([id, says]) => [id, expect.stringMatching(says) as unknown]);
+    expect(Object.fromEntries(layers.map(({ id, says }) => [id, says]))).toEqual(Object.fromEntries(expected));
   }, soon);
 
 /**
@@ -36,10 +36,10 @@ export async function expectReleasedInOrder(rack: RackSpec, client: KubeClient):
     return Date.parse(digText(released, 'lastTransitionTime') ?? '');
   };
   for (const { id, component, objects } of layers) {
-    const wished = objects.find(({ kind }) => kind === 'HelmRelease');
-    if (wished === undefined) continue;
+    const expected = objects.find(({ kind }) => kind === 'HelmRelease');
+    if (expected === undefined) continue;
     const given = await client.get('v1', 'ConfigMap', `${id}-given`, component.namespace?.name);
-    expect(JSON.parse(digText(given, 'data', 'values') ?? 'null'), id).toEqual(dig(wished, 'spec', 'values'));
+    expect(JSON.parse(digText(given, 'data', 'values') ?? 'null'), id).toEqual(dig(expected, 'spec', 'values'));
     const madeAt = Date.parse(digText(releases.get(id), 'metadata', 'creationTimestamp') ?? '');
     for (const need of before(id).filter((one) => releases.has(one))) {
       expect(releasedAt(need), `${need} before ${id}`).toBeLessThanOrEqual(madeAt);

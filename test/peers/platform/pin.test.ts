@@ -4,7 +4,7 @@ import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { askHttp } from '../../../bin/adapters/sockets/http/ask-http.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
 import { runCli } from '../../../bin/run-cli.ts';
-import { readRackPlace } from '../../../bin/session/rack/read-rack-place.ts';
+import { loadRack } from '../../../bin/session/rack/read-rack-place.ts';
 import { kubeStateMetrics } from '../../../cluster/catalog/kube-state-metrics/kube-state-metrics.ts';
 import { multus } from '../../../cluster/catalog/multus/multus.ts';
 import { type Artifact, chartMediaType, digList, digText } from '../../../cluster/index.ts';
@@ -109,7 +109,7 @@ describe('rackwright platform pin, with a real registry', { timeout: 600_000 }, 
     const { client, ...cluster } = await startEmptyCluster(programs, opened);
     for (const one of loginSecret(host)) await client.apply(one);
     await cluster.giveNetwork();
-    const { spec } = (await readRackPlace('rack.yaml', {}, world)).rackFile;
+    const { spec } = (await loadRack('rack.yaml', {}, world)).rackFile;
     expect((await (await cluster.up(spec)).result).failed).toEqual([]);
     const imagesOf = async (name: string) =>
       digList(

@@ -12,17 +12,21 @@ import { definitions } from './stand-ins.ts';
  * Marks pods and the operators' objects as ready, because no containers run here. The real CRDs must accept that
  * status.
  */
-export async function playContainers(client: KubeClient, transport: KubeTransport, signal: AbortSignal): Promise<void> {
+export async function simulateReadiness(
+  client: KubeClient,
+  transport: KubeTransport,
+  signal: AbortSignal,
+): Promise<void> {
   while (!signal.aborted) {
     // Like a kubelet, it tolerates a request that fails.
-    await playOnce(client, transport).catch((thrown: unknown) => {
+    await markAllReady(client, transport).catch((thrown: unknown) => {
       if (!(thrown instanceof Fault) || thrown.kind !== 'environment') throw thrown;
     });
     await nodeClock.sleep(seconds(2), signal);
   }
 }
 
-async function playOnce(client: KubeClient, transport: KubeTransport): Promise<void> {
+async function markAllReady(client: KubeClient, transport: KubeTransport): Promise<void> {
   for (const pod of await client.list('v1', 'Pod')) {
     if (digText(pod, 'status', 'phase') === 'Pending' && pod.metadata.labels?.['broken'] === undefined)
       await start(pod, transport);
@@ -30,26 +34,31 @@ async function playOnce(client: KubeClient, transport: KubeTransport): Promise<v
   for (const rule of catalog.flatMap(({ ready = [] }) => ready)) {
     // A kind cannot be listed while its CRD is being established.
     for (const object of await client.list(rule.apiVersion, rule.kind).catch(() => [])) {
-      if (objectReadiness(object, [rule]).kind !== 'ready') await report(object, rule, transport);
+      if (objectReadiness(object, [rule]).kind !== 'ready') await markReady(object, rule, transport);
     }
   }
 }
 
 /** Sets the status of an object so that it satisfies its readiness rule, merged with `more`. */
-export function report({ metadata }: KubeObject, rule: ReadyRule, transport: KubeTransport, more = {}) {
+export function markReady({ metadata }: KubeObject, rule: ReadyRule, transport: KubeTransport, more = {}) {
   const definition = definitions.find(
     (one) =>
       digText(one, 'spec', 'names', 'kind') === rule.kind &&
       rule.apiVersion.startsWith(`${digText(one, 'spec', 'group') ?? ''}/`),
   );
-  const said = { status: 'True', reason: 'Played', message: 'played', lastTransitionTime: '2026-01-01T00:00:00Z' };
+  const conditionFields = {
+    status: 'True',
+    reason: 'Played',
+    message: 'played',
+    lastTransitionTime: '2026-01-01T00:00:00Z',
+  };
   const status =
     'field' in rule
       ? { [rule.field.replace('status.', '')]: rule.is }
-      : { conditions: [{ type: rule.condition, ...said }] };
+      : { conditions: [{ type: rule.condition, ...conditionFields }] };
   const within = metadata.namespace === undefined ? '' : `/namespaces/${metadata.namespace}`;
   const apart = /"subresources":.{0,300}"status":\{\}/.test(JSON.stringify(definition)) ? '/status' : '';
-  return say(
+  return patchStatus(
     `/apis/${rule.apiVersion}${within}/${digText(definition, 'spec', 'names', 'plural') ?? ''}/${metadata.name}${apart}`,
     { ...status, ...more },
     transport,
@@ -58,13 +67,13 @@ export function report({ metadata }: KubeObject, rule: ReadyRule, transport: Kub
 
 /** Ignores errors, because the pod's owner may have deleted it meanwhile. */
 const start = ({ metadata: { namespace = '', name } }: KubeObject, transport: KubeTransport) =>
-  say(
+  patchStatus(
     `/api/v1/namespaces/${namespace}/pods/${name}/status`,
     { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
     transport,
   ).catch(() => undefined);
 
-const say = (path: string, status: object, transport: KubeTransport) =>
+const patchStatus = (path: string, status: object, transport: KubeTransport) =>
   transport.send({
     method: 'PATCH',
     path,

@@ -17,8 +17,14 @@ import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts'
 import type { HandOffRun } from '../flux-controllers/run-hand-off.ts';
 import { freePorts } from '../free-ports.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
-import { expectOneManager, expectOpen, expectReleasedInOrder, helmRelease, kustomization } from './expect-platform.ts';
-import { standInChart } from './stand-ins.ts';
+import {
+  expectNotReady,
+  expectOneManager,
+  expectReleasedInOrder,
+  helmRelease,
+  kustomization,
+} from './expect-platform.ts';
+import { stubChart } from './stand-ins.ts';
 import { soon, startEmptyCluster } from './start-empty-cluster.ts';
 import { startMirror } from './start-mirror.ts';
 import { login, loginSecret, startRegistry } from './start-registry.ts';
@@ -72,7 +78,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
 
     const layers = platformLayers(rack);
     const held = layers.filter((one) => !layersWithoutVolumes(layers).includes(one)).map(({ id }) => id);
-    await expectOpen(rack, client, Object.fromEntries(held.map((id) => [id, /not Bound yet$/])));
+    await expectNotReady(rack, client, Object.fromEntries(held.map((id) => [id, /not Bound yet$/])));
     expect(held).toContain('seaweedfs');
     expect((await released()).filter((id) => held.includes(id))).toEqual([]);
     const again = await cluster.up(rack, client, true);
@@ -80,7 +86,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     await cluster.giveVolume();
     expect(await faultsOf(again)).toEqual([]);
     expect(await released()).toContain('seaweedfs');
-    await expectOpen(rack, client);
+    await expectNotReady(rack, client);
     await expectReleasedInOrder(rack, client);
     await expectOneManager(rack, client);
     expect(await diffPlatform(rack, client)).toEqual([]);
@@ -98,7 +104,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
       await server.close();
     }
     await cluster.fetchNow(oci('gone'));
-    await expectOpen(served, client);
+    await expectNotReady(served, client);
     await expectReleasedInOrder(served, client);
     const identities = async () =>
       [...(await client.list(...kustomization)), ...(await client.list(...helmRelease))].map(
@@ -142,13 +148,13 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     const taken = rackOf({}, source);
     await mirror.server.commit('minimal', treeOf(taken));
     expect(await faultsOf(await cluster.up(taken))).toEqual([]);
-    await expectOpen(taken, client);
+    await expectNotReady(taken, client);
 
     const more = ['metrics-server', 'vertical-pod-autoscaler', 'haproxy', 'kubevirt'];
     const broken = rackOf({ with: more, values: { 'metrics-server': { refuse: 'a wrong value' } } }, source);
     await mirror.server.commit('minimal', treeOf(broken));
     await cluster.fetchNow(source);
-    await expectOpen(broken, client, {
+    await expectNotReady(broken, client, {
       'metrics-server': /^HelmRelease .*a wrong value/,
       'vertical-pod-autoscaler': /^waiting for metrics-server: .*a wrong value/,
     });
@@ -170,13 +176,13 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
       ...['remove haproxy', 'leave kubevirt', 'leave kubevirt-config'],
     ]);
     const chart = { ...metallb.chart!, version: '99.0.0' };
-    await mirror.server.pushChart('charts/metallb', chart.version, standInChart('metallb', chart));
+    await mirror.server.pushChart('charts/metallb', chart.version, stubChart('metallb', chart));
     await mirror.server.commit(
       'minimal',
       treeOf(mended, (text) => text.replace(`tag: ${metallb.chart!.version}`, `tag: ${chart.version}`)),
     );
     await cluster.fetchNow(source);
-    await expectOpen(mended, client);
+    await expectNotReady(mended, client);
     await vi.waitFor(async () => {
       expect(await client.get('v1', 'ConfigMap', 'metallb-given', 'metallb-system')).toMatchObject({
         data: { version: '99.0.0' },

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { foldersIn } from '../../../bin/adapters/files/folders-in.ts';
+import { listDirectories } from '../../../bin/adapters/files/folders-in.ts';
 import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
@@ -47,7 +47,14 @@ function operator(
   const get = (path: string) => fetch(`http://${host}/v2/${repository}/${path}`, { headers });
   return {
     push: async (...flags: string[]) => {
-      const real = { files: nodeFiles, largeFiles: nodeLargeFiles, foldersIn, openHttp, env, workingDirectory: folder };
+      const real = {
+        files: nodeFiles,
+        largeFiles: nodeLargeFiles,
+        foldersIn: listDirectories,
+        openHttp,
+        env,
+        workingDirectory: folder,
+      };
       const world = new CliWorld();
       Object.assign(world, real);
       return `${await runCli(['platform', 'push', ...flags], world)} ${world.said.out}${world.said.err}`;

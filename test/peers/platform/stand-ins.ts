@@ -50,7 +50,7 @@ const isDefinition = ({ kind }: KubeObject) => kind === 'CustomResourceDefinitio
  * A stub for a component's chart. It reports its version and values in a ConfigMap, and fails if the value `refuse` is
  * set.
  */
-export function standInChart(id: string, { name, version }: Chart): SourceFiles {
+export function stubChart(id: string, { name, version }: Chart): SourceFiles {
   const objects = objectsOf(id, '{{ .Release.Namespace }}');
   return {
     [`${name}/Chart.yaml`]: `apiVersion: v2\nname: ${name}\nversion: ${version}\nappVersion: ${version}\n`,
@@ -66,7 +66,7 @@ data: { version: {{ quote .Chart.AppVersion }}, values: {{ toJson .Values | quot
 }
 
 /** A stub for a component's manifest. If the component also has a chart, the manifest holds only CRDs. */
-export function standInManifest({ id, chart, namespace }: Component): string {
+export function stubManifest({ id, chart, namespace }: Component): string {
   const name =
     chartFacts(id).objects.find(({ kind }) => kind === 'Namespace')?.name ?? namespace?.name ?? 'kube-system';
   const fetched = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `${id}-fetched`, namespace: name } };

@@ -12,8 +12,8 @@ import type { FluxPrograms } from '../flux-controllers/build-flux.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { startFluxCluster } from '../flux-controllers/start-flux-cluster.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
-import { startPart } from '../kube-apiserver/start-control-plane.ts';
-import { playContainers } from './play-containers.ts';
+import { startProcess } from '../kube-apiserver/start-control-plane.ts';
+import { simulateReadiness } from './play-containers.ts';
 import { workload } from './stand-ins.ts';
 
 export const soon = { timeout: 420_000, interval: 2000 };
@@ -33,7 +33,7 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
   const controllers =
     '--controllers=deployment,replicaset,statefulset,daemonset,serviceaccount,persistentvolume-binder';
   opened.defer(
-    startPart(
+    startProcess(
       controlPlane.controllerManager,
       ['--kubeconfig=kubeconfig', '--leader-elect=false', '--secure-port=0', controllers],
       folder,
@@ -45,7 +45,7 @@ export async function startEmptyCluster(programs: FluxPrograms, opened: AsyncDis
   await client.apply(workload('Deployment', 'coredns', 'kube-system', { broken: 'yes' }));
 
   const [life, transport] = [new AbortController(), openTransport(kubeconfig)];
-  const playing = playContainers(client, transport, life.signal);
+  const playing = simulateReadiness(client, transport, life.signal);
   opened.defer(async () => {
     life.abort();
     try {

@@ -3,7 +3,7 @@ import { catalog } from '../../../cluster/catalog/catalog.ts';
 import { manifestName } from '../../../cluster/delivery/platform-artifacts.ts';
 import { encodeArtifact } from '../../../installer/artifact/encode-artifact.ts';
 import { startFluxSource } from '../flux-controllers/start-flux-source.ts';
-import { standInChart, standInManifest } from './stand-ins.ts';
+import { stubChart, stubManifest } from './stand-ins.ts';
 
 /** Serves a stub for every chart and manifest of the catalog: from a registry, as files, and from a Helm repository. */
 export async function startMirror(program: string, opened: AsyncDisposableStack) {
@@ -12,10 +12,10 @@ export async function startMirror(program: string, opened: AsyncDisposableStack)
   const files = new Map<string, Uint8Array>();
   const entries: Record<string, object[]> = {};
   for (const component of catalog) {
-    if (component.manifest !== undefined) files.set(manifestName(component), Buffer.from(standInManifest(component)));
+    if (component.manifest !== undefined) files.set(manifestName(component), Buffer.from(stubManifest(component)));
     if (component.chart === undefined) continue;
     const { name, version } = component.chart;
-    const chart = standInChart(component.id, component.chart);
+    const chart = stubChart(component.id, component.chart);
     await server.pushChart(`charts/${name}`, version, chart);
     const { layer } = encodeArtifact(new Map(Object.entries(chart).map(([path, text]) => [path, Buffer.from(text)])));
     files.set(`${name}.tgz`, layer.bytes);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import { freePorts } from '../free-ports.ts';
-import { startPart } from '../kube-apiserver/start-control-plane.ts';
+import { startProcess } from '../kube-apiserver/start-control-plane.ts';
 
 export const login = { user: 'operator', password: 'right horse' };
 const bcrypt = '$2b$04$ATgU4.LbYeJeDlFgoCYFq.KIDaWQFEy/Gl87E/bk3x16VkUaWuXXG';
@@ -22,7 +22,7 @@ export async function startRegistry(opened: AsyncDisposableStack, tokens?: { fro
   const config = { version: '0.1', storage: { filesystem: { rootdirectory: folder } }, http: { addr: host }, auth };
   await writeFile(join(folder, 'users'), `${login.user}:${bcrypt}\n`);
   await writeFile(join(folder, 'config.yml'), JSON.stringify(config));
-  opened.defer(startPart('docker-registry', ['serve', 'config.yml'], folder));
+  opened.defer(startProcess('docker-registry', ['serve', 'config.yml'], folder));
   await vi.waitFor(() => fetch(`http://${host}/`), { timeout: 60_000 });
   return host;
 }

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { dig, digList, digText, type KubeObject, platformArtifacts, referenceTo } from '../../../cluster/index.ts';
-import { everyOrder } from '../../catalog/every-order.ts';
+import { allServiceObjects } from '../../catalog/every-order.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
-import { fullRack, order, renderEveryOrder, renderReleases } from './render-releases.ts';
+import { fullRack, renderAllServices, renderReleases, serviceInstance } from './render-releases.ts';
 
 beforeAll(async () => {
   await buildHelm();
@@ -15,12 +15,12 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
   const rack = rackWith({ profile: 'full' }, nodes);
   let objects: readonly KubeObject[];
   beforeAll(async () => {
-    objects = await renderEveryOrder(rack);
+    objects = await renderAllServices(rack);
   });
 
   it('creates everything that its Kustomization waits for, except what the Redis operator creates', () => {
-    const made = [...objects, ...everyOrder(rack)].map((one) => JSON.stringify(referenceTo(one)));
-    const watched = everyOrder(rack).flatMap((one) => digList(one, 'spec', 'healthChecks'));
+    const made = [...objects, ...allServiceObjects(rack)].map((one) => JSON.stringify(referenceTo(one)));
+    const watched = allServiceObjects(rack).flatMap((one) => digList(one, 'spec', 'healthChecks'));
     const others = watched.filter((one) => !made.includes(JSON.stringify(one)));
     expect(others.map((one) => digText(one, 'name')?.slice(0, 9))).toEqual(['rfr-redis', 'rfs-redis']);
     expect(watched).toEqual(expect.arrayContaining(of(objects, 'Cluster').map(referenceTo)));
@@ -71,22 +71,24 @@ describe('the schema of a chart', () => {
     ['balancer', 'options among its targets', { targets: 'web:443 backup' }],
   ])('of %s rejects %s, both in Helm and in the command', async (kind, _, values) => {
     const [key = ''] = Object.keys(values);
-    await expect(renderReleases(order(kind), fullRack, values)).rejects.toThrow(new RegExp(`of the schema[^]*${key}`));
+    await expect(renderReleases(serviceInstance(kind), fullRack, values)).rejects.toThrow(
+      new RegExp(`of the schema[^]*${key}`),
+    );
     const typed = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value)]));
-    expect(() => order(kind, typed)).toThrow(`--set ${key}`);
+    expect(() => serviceInstance(kind, typed)).toThrow(`--set ${key}`);
   });
 });
 
 describe('unusual names', () => {
   it.each(['null', 'true', 'e1'])('such as %s stay strings', async (name) => {
-    const objects = await renderReleases(order('vpn', { host: name }, name), fullRack);
+    const objects = await renderReleases(serviceInstance('vpn', { host: name }, name), fullRack);
     expect(of(objects, 'Service')[0]?.metadata.name).toBe(`vpn-${name}`);
     expect(JSON.stringify(objects)).toContain(`{"name":"SB_PUBLIC_IP","value":"${name}"}`);
   });
 
   it('in an image URL reach the disk unchanged', async () => {
     const image = 'https://[2001:db8::1]/a,b.img?c=%20&d=*#e';
-    expect(await renderReleases(order('disk', { image }), fullRack)).toMatchObject([
+    expect(await renderReleases(serviceInstance('disk', { image }), fullRack)).toMatchObject([
       { spec: { source: { http: { url: image } } } },
     ]);
   });

@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { dig, digList, digText, type KubeObject } from '../../../cluster/index.ts';
 import { buildHelm } from './build-helm.ts';
-import { fullRack, order, renderReleases } from './render-releases.ts';
+import { fullRack, renderReleases, serviceInstance } from './render-releases.ts';
 
 beforeAll(async () => {
   await buildHelm();
 });
 
 async function orderedWith(values: Readonly<Record<string, string>>) {
-  const flux = order('kubernetes', values);
+  const flux = serviceInstance('kubernetes', values);
   return {
     flux,
     first: await renderReleases(flux.slice(0, -1), fullRack),

@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { dig, digList, digText } from '../../../cluster/index.ts';
 import { buildHelm } from './build-helm.ts';
-import { fullRack, order, renderReleases } from './render-releases.ts';
+import { fullRack, renderReleases, serviceInstance } from './render-releases.ts';
 
 beforeAll(async () => {
   await buildHelm();
 });
 
 async function rendered(kind: string, values: Readonly<Record<string, string>>) {
-  const objects = await renderReleases(order(kind, values), fullRack);
+  const objects = await renderReleases(serviceInstance(kind, values), fullRack);
   const find = (wanted: string) => objects.find((one) => one.kind === wanted);
   const workload = find('Deployment') ?? find('StatefulSet');
   const settings = digText(workload, 'spec', 'template', 'metadata', 'annotations', 'rackwright.dev/settings') ?? '';
@@ -45,7 +45,8 @@ describe('a load balancer', () => {
 
   it.each(['web', 'web:0', 'web:65536', 'web:443,', 'http://web:80', 'Web:443', 'web:443 check'])(
     'rejects the target %s',
-    (targets) => expect(() => order('balancer', { targets })).toThrow(/--set targets: must be names or addresses/),
+    (targets) =>
+      expect(() => serviceInstance('balancer', { targets })).toThrow(/--set targets: must be names or addresses/),
   );
 });
 
@@ -59,6 +60,8 @@ describe('an HTTP cache', () => {
   it.each(['www.example.org', 'https://www.example.org/', 'https://a;b', 'ftp://a'])(
     'rejects the origin %s',
     (origin) =>
-      expect(() => order('http-cache', { origin })).toThrow(/--set origin: must be the address of a web server/),
+      expect(() => serviceInstance('http-cache', { origin })).toThrow(
+        /--set origin: must be the address of a web server/,
+      ),
   );
 });

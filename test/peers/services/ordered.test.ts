@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
-import { orderService, readiness, renderTree } from '../../../cluster/index.ts';
+import { readiness, renderServiceInstance, renderTree } from '../../../cluster/index.ts';
 import type { FluxSource } from '../../../core/rack-spec/rack-spec.ts';
 import { pushServiceCharts } from '../../../installer/index.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
@@ -32,7 +32,10 @@ async function deliver(source: FluxSource, nodes: number, edit = (text: string) 
     ...rackWith({ with: ['postgres-operator'], without: ['metallb'] }, nodes),
     flux: { manifest: 'install.yaml', source },
   };
-  const { files } = orderService({ kind: 'postgres', name: 'orders', tenant: 'shop', values: new Map() }, rack);
+  const { files } = renderServiceInstance(
+    { kind: 'postgres', name: 'orders', tenant: 'shop', values: new Map() },
+    rack,
+  );
   const tree = Object.fromEntries([
     ...renderTree(rack).map(({ path, text }) => [`lab/${path}`, text.replace('  - layers.yaml\n', '')] as const),
     ...files.map(({ path, text }) => [`lab/${path}`, edit(text).replace(/ +dependsOn:\n( +- name.*\n)+/, '')] as const),

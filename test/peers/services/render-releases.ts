@@ -3,9 +3,16 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { dig, digText, type KubeObject, orderService, parseManifests, serviceCharts } from '../../../cluster/index.ts';
+import {
+  dig,
+  digText,
+  type KubeObject,
+  parseManifests,
+  renderServiceInstance,
+  serviceCharts,
+} from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { everyOrder, objectsIn, said } from '../../catalog/every-order.ts';
+import { allServiceObjects, objectsIn, requiredServiceValues } from '../../catalog/every-order.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
 
@@ -47,14 +54,15 @@ export async function renderReleases(
   }
 }
 
-export const renderEveryOrder = (rack: RackSpec): Promise<KubeObject[]> => renderReleases(everyOrder(rack), rack);
+export const renderAllServices = (rack: RackSpec): Promise<KubeObject[]> =>
+  renderReleases(allServiceObjects(rack), rack);
 
 /** The objects that `service new KIND prod --tenant shop` writes. */
-export function order(
+export function serviceInstance(
   kind: string,
   typed: Readonly<Record<string, string>> = {},
   name = 'prod',
 ): readonly KubeObject[] {
-  const values = new Map([...(said.get(kind) ?? []), ...Object.entries(typed)]);
-  return objectsIn(orderService({ kind, name, tenant: 'shop', values }, fullRack).files);
+  const values = new Map([...(requiredServiceValues.get(kind) ?? []), ...Object.entries(typed)]);
+  return objectsIn(renderServiceInstance({ kind, name, tenant: 'shop', values }, fullRack).files);
 }

@@ -4,7 +4,7 @@ import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.t
 import type { MachineFault } from '../../../simulator/scenario.ts';
 import { describeRun, faultsOf } from '../site/expect-exit.ts';
 import { isExhaustive, sampleIndex } from '../site/sampling.ts';
-import { type SiteRun, startSite } from '../site/start-site.ts';
+import { type CommandRun, startTestRack } from '../site/start-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 const names = ['cp-1', 'node-1'] as const;
@@ -67,7 +67,7 @@ const examples: [Schedule][] = [
 ];
 
 async function live({ faults, twin, kills, powerCut }: Schedule) {
-  const site = await startSite({
+  const testRack = await startTestRack({
     number: ++number,
     speed,
     change: (scenario) => {
@@ -84,17 +84,17 @@ async function live({ faults, twin, kills, powerCut }: Schedule) {
     },
     changeFile: (text) => resizeRackFile(text, size),
   });
-  const runs: SiteRun[] = [];
+  const runs: CommandRun[] = [];
   let isCut = false;
   let cutting: Promise<void> = Promise.resolve();
   const cut = (name: string) => {
-    const one = site.rack.machine(name);
+    const one = testRack.rack.machine(name);
     isCut = true;
     cutting = one.powerOff().then(() => one.powerOn());
   };
   try {
     for (const killAfter of [...kills, undefined]) {
-      const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '4'], {
+      const run = await testRack.up(['--yes', '--confirm', 'demo', '--wait', '4'], {
         ...(killAfter === undefined ? {} : { killAfter }),
         onEvent: (event) => {
           const isMoment = powerCut !== undefined && event.type === 'step.started' && event.step === powerCut.step;
@@ -104,9 +104,9 @@ async function live({ faults, twin, kills, powerCut }: Schedule) {
       await cutting;
       runs.push(run);
     }
-    return { runs, statistics: site.rack.statistics() };
+    return { runs, statistics: testRack.rack.statistics() };
   } finally {
-    await site.close();
+    await testRack.close();
   }
 }
 

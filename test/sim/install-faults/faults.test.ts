@@ -3,11 +3,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { describe, expect, it } from 'vitest';
 import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import type { Site, SiteRun } from '../site/start-site.ts';
-import { allWipes, type SiteWish, visitSite, wipesOf, withFault, withMachine } from '../site/visit-site.ts';
+import type { CommandRun, TestRack } from '../site/start-site.ts';
+import { allWipes, type TestRackOptions, wipesOf, withFault, withMachine, withTestRack } from '../site/visit-site.ts';
 
 let number = 100;
-const at = (options: SiteWish, visit: (site: Site) => Promise<void>) => visitSite(++number, options, visit);
+const at = (options: TestRackOptions, visit: (testRack: TestRack) => Promise<void>) =>
+  withTestRack(++number, options, visit);
 
 describe('rackwright up under faults', () => {
   it.concurrent('succeeds with 10% packet loss', () =>
@@ -18,36 +19,36 @@ describe('rackwright up under faults', () => {
           machines: scenario.machines.map((one) => ({ ...one, faults: [{ kind: 'lossy', rate: 0.1 }] })),
         }),
       },
-      async (site) => {
-        expectExit(await site.up(), 0);
-        expect(site.rack.statistics().bootstraps).toBe(1);
+      async (testRack) => {
+        expectExit(await testRack.up(), 0);
+        expect(testRack.rack.statistics().bootstraps).toBe(1);
       },
     ));
 
   it.concurrent('reports a machine that is not in the rack file, and never touches it', () =>
-    at({}, async (site) => {
-      const run = await site.up();
+    at({}, async (testRack) => {
+      const run = await testRack.up();
       expectExit(run, 0);
       expect(run.events).toContainEqual(
         expect.objectContaining({ type: 'machine.held', reason: 'it is not in the rack file' }),
       );
-      expect(site.rack.statistics().machines.get('stranger')).toMatchObject({ networkBoots: 0, appliedConfigs: 0 });
-      expect(wipesOf(site, 'stranger')).toBe(0);
+      expect(testRack.rack.statistics().machines.get('stranger')).toMatchObject({ networkBoots: 0, appliedConfigs: 0 });
+      expect(wipesOf(testRack, 'stranger')).toBe(0);
     }));
 
   it.concurrent('writes nothing if a machine does not boot, names it, and reports that the run can be resumed', () =>
-    at({ change: withFault('node-2', { kind: 'dead' }) }, async (site) => {
-      const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '3']);
+    at({ change: withFault('node-2', { kind: 'dead' }) }, async (testRack) => {
+      const run = await testRack.up(['--yes', '--confirm', 'demo', '--wait', '3']);
       expectExit(run, 6);
       expect(faultsOf(run)).toMatchObject([
         { code: 'core/step-timeout', title: expect.stringContaining('Discover node-2') as string },
       ]);
-      expect(allWipes(site)).toBe(0);
+      expect(allWipes(testRack)).toBe(0);
     }));
 
   it.concurrent('repeats a failed install only with --retry', () =>
-    at({ change: withFault('node-2', { kind: 'install-fails', times: 1 }) }, async (site) => {
-      const run = await site.up();
+    at({ change: withFault('node-2', { kind: 'install-fails', times: 1 }) }, async (testRack) => {
+      const run = await testRack.up();
       expectExit(run, 1);
       expect(faultsOf(run)).toMatchObject([
         {
@@ -56,26 +57,26 @@ describe('rackwright up under faults', () => {
           state: expect.stringContaining('Last log lines:') as string,
         },
       ]);
-      const applied = () => site.rack.statistics().machines.get('node-2')?.appliedConfigs;
+      const applied = () => testRack.rack.statistics().machines.get('node-2')?.appliedConfigs;
       expect(applied()).toBe(1);
       expect(run.events).toContainEqual(expect.objectContaining({ type: 'step.done', step: 'install/cp-1' }));
 
-      expectExit(await site.up(), 1);
+      expectExit(await testRack.up(), 1);
       expect(applied()).toBe(1);
 
-      expectExit(await site.up(['--yes', '--confirm', 'demo', '--retry', 'install/node-2']), 0);
-      expect(site.rack.statistics()).toMatchObject({ bootstraps: 1 });
+      expectExit(await testRack.up(['--yes', '--confirm', 'demo', '--retry', 'install/node-2']), 0);
+      expect(testRack.rack.statistics()).toMatchObject({ bootstraps: 1 });
       expect(applied()).toBe(2);
-      expect(wipesOf(site, 'node-1')).toBe(1);
+      expect(wipesOf(testRack, 'node-1')).toBe(1);
     }));
 
   it.concurrent('sends no config to a machine with an old Talos install, even with --retry', () =>
-    at({ change: withFault('node-2', { kind: 'back-in-maintenance', times: 1 }) }, async (site) => {
-      const run = await site.up();
+    at({ change: withFault('node-2', { kind: 'back-in-maintenance', times: 1 }) }, async (testRack) => {
+      const run = await testRack.up();
       expectExit(run, 1);
       expect(faultsOf(run)).toMatchObject([{ code: 'installer/install-failed' }]);
 
-      const again = await site.up(['--yes', '--confirm', 'demo', '--wait', '3', '--retry', 'install/node-2']);
+      const again = await testRack.up(['--yes', '--confirm', 'demo', '--wait', '3', '--retry', 'install/node-2']);
       expectExit(again, 6);
       expect(faultsOf(again)[0]?.title).toMatch(/node-2 has an existing Talos install on .*rackwright wipe node-2/);
       expect(again.events.at(-1)).toMatchObject({
@@ -83,25 +84,25 @@ describe('rackwright up under faults', () => {
           /^rackwright up rack.yaml --yes --confirm demo --wait 3 -o json(?!.*--retry)/,
         ) as string,
       });
-      expect(site.rack.statistics().machines.get('node-2')?.appliedConfigs).toBe(1);
+      expect(testRack.rack.statistics().machines.get('node-2')?.appliedConfigs).toBe(1);
     }));
 
   it.concurrent('exits on SIGTERM, and refuses to resume with different cluster settings', () =>
-    at({}, async (site) => {
-      const first = await site.up(undefined, {
+    at({}, async (testRack) => {
+      const first = await testRack.up(undefined, {
         onEvent: (event, interrupt) => {
           if (event.type === 'step.started' && event.step === 'install/cp-1') interrupt('SIGTERM');
         },
       });
       expectExit(first, 130);
-      await site.changeFile((text) => text.replace(/vip: .*/, 'vip: 127.200.0.99'));
-      const second = await site.up();
+      await testRack.changeFile((text) => text.replace(/vip: .*/, 'vip: 127.200.0.99'));
+      const second = await testRack.up();
       expectExit(second, 3);
       expect(faultsOf(second)[0]).toMatchObject({
         code: 'installer/settings-changed',
         title: expect.stringContaining('network.vip changed from') as string,
       });
-      expect(site.rack.statistics().bootstraps).toBe(0);
+      expect(testRack.rack.statistics().bootstraps).toBe(0);
     }));
 
   it.concurrent('holds two machines with the same UUID, and says how to distinguish them', () =>
@@ -112,17 +113,17 @@ describe('rackwright up under faults', () => {
           return withMachine('stranger', { uuid: twin.uuid })(scenario);
         },
       },
-      async (site) => {
-        const run = await site.up(['--yes', '--confirm', 'demo', '--wait', '3']);
+      async (testRack) => {
+        const run = await testRack.up(['--yes', '--confirm', 'demo', '--wait', '3']);
         expectExit(run, 6);
         expect(faultsOf(run)[0]?.title).toMatch(/Discover node-2.*same UUID.*; give node-2 a mac/s);
-        expect(allWipes(site)).toBe(0);
+        expect(allWipes(testRack)).toBe(0);
       },
     ));
 
   it.concurrent('rejects a disk selector that matches two disks, with its position in the rack file', () =>
-    at({ changeFile: (text) => replaceDisk(text, 'node-1', 'minSizeGB: 1000') }, async (site) => {
-      const run = await site.up();
+    at({ changeFile: (text) => replaceDisk(text, 'node-1', 'minSizeGB: 1000') }, async (testRack) => {
+      const run = await testRack.up();
       expectExit(run, 4);
       const [fault] = faultsOf(run);
       expect(fault?.places[0]).toMatchObject({
@@ -131,12 +132,12 @@ describe('rackwright up under faults', () => {
       });
       expect(fault?.places[0]?.line).toBeGreaterThan(20);
       expect(fault?.title).toMatch(/matches 2 disks of node-1/);
-      expect(allWipes(site)).toBe(0);
+      expect(allWipes(testRack)).toBe(0);
     }));
 
   it.concurrent('lists the available interfaces if the configured one does not exist', () =>
-    at({ changeFile: (text) => text.replace('interface: lo', 'interface: nosuch0') }, async (site) => {
-      const run = await site.up();
+    at({ changeFile: (text) => text.replace('interface: lo', 'interface: nosuch0') }, async (testRack) => {
+      const run = await testRack.up();
       expectExit(run, 1);
       expect(faultsOf(run)).toMatchObject([
         {
@@ -147,48 +148,48 @@ describe('rackwright up under faults', () => {
     }));
 
   it.concurrent.each(['dhcp', 'tftp', 'http'] as const)('names the process that holds the %s port', (service) =>
-    at({}, async (site) => {
-      const hold = await holdPort(service === 'http' ? 'tcp' : 'udp', site.ports[service]);
-      const run = await site.up();
+    at({}, async (testRack) => {
+      const hold = await holdPort(service === 'http' ? 'tcp' : 'udp', testRack.ports[service]);
+      const run = await testRack.up();
       hold.close();
       expectExit(run, 1);
       const holder = `(pid ${process.pid})`;
       expect(faultsOf(run)).toMatchObject([
         { code: 'platform/port-taken', title: expect.stringContaining(holder) as string },
       ]);
-      expectExit(await site.up(), 0);
+      expectExit(await testRack.up(), 0);
     }),
   );
 
   it.concurrent('rejects --retry for a step that never started', () =>
-    at({}, async (site) => {
-      const run = await site.up(['--yes', '--confirm', 'demo', '--retry', 'install/node-1']);
+    at({}, async (testRack) => {
+      const run = await testRack.up(['--yes', '--confirm', 'demo', '--retry', 'install/node-1']);
       expectExit(run, 4);
       expect(faultsOf(run)).toMatchObject([{ code: 'installer/cannot-retry' }]);
-      await expect(site.journal()).rejects.toThrow('ENOENT');
+      await expect(testRack.journal()).rejects.toThrow('ENOENT');
     }));
 
   it.concurrent('shows the plan and writes nothing on a dry run', () =>
-    at({}, async (site) => {
-      const run = await site.up(['--dry-run']);
+    at({}, async (testRack) => {
+      const run = await testRack.up(['--dry-run']);
       expectExit(run, 2);
       const plan = run.events.find((event) => event.type === 'plan.proposed')?.plan;
       expect(plan?.machines.map(({ writes }) => writes?.serial ?? writes?.wwid)).not.toContain(undefined);
-      expect(allWipes(site)).toBe(0);
-      await expect(site.journal()).rejects.toThrow('ENOENT');
+      expect(allWipes(testRack)).toBe(0);
+      await expect(testRack.journal()).rejects.toThrow('ENOENT');
     }));
 
   it.concurrent('accepts --yes as approval, but not for data loss', () =>
-    at({}, async (site) => {
-      const run = await site.up(['--yes']);
+    at({}, async (testRack) => {
+      const run = await testRack.up(['--yes']);
       expectExit(run, 3);
       expect(faultsOf(run)).toMatchObject([{ code: 'installer/not-approved' }]);
-      expect(allWipes(site)).toBe(0);
+      expect(allWipes(testRack)).toBe(0);
     }));
 
   it.concurrent('finishes running steps on Ctrl-C, prints how to resume, and resumes', () =>
-    at({}, async (site) => {
-      const run = await site.up(undefined, {
+    at({}, async (testRack) => {
+      const run = await testRack.up(undefined, {
         onEvent: (event, interrupt) => {
           if (event.type === 'step.started' && event.step === 'install/cp-3') interrupt();
         },
@@ -203,19 +204,19 @@ describe('rackwright up under faults', () => {
           .length;
       expect(count('step.done')).toBe(count('step.started'));
       expect(run.events).not.toContainEqual(expect.objectContaining({ type: 'step.started', step: 'bootstrap-etcd' }));
-      expectExit(await site.up(), 0);
-      expect(allWipes(site)).toBe(6);
+      expectExit(await testRack.up(), 0);
+      expect(allWipes(testRack)).toBe(6);
     }));
 
   it.concurrent('allows one writer at a time, and lets other operators watch', () =>
-    at({}, async (site) => {
-      let second: Promise<SiteRun> | undefined;
-      let watching: Promise<SiteRun> | undefined;
-      const first = await site.up(undefined, {
+    at({}, async (testRack) => {
+      let second: Promise<CommandRun> | undefined;
+      let watching: Promise<CommandRun> | undefined;
+      const first = await testRack.up(undefined, {
         onEvent: (event) => {
           if (event.type !== 'boot.listening') return;
-          second = site.up(['--yes', '--confirm', 'demo']);
-          watching = site.run(['watch', 'rack.yaml']);
+          second = testRack.up(['--yes', '--confirm', 'demo']);
+          watching = testRack.run(['watch', 'rack.yaml']);
         },
       });
       expectExit(first, 0);

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import { allWipes, visitSite } from '../site/visit-site.ts';
+import { allWipes, withTestRack } from '../site/visit-site.ts';
 
 it('a full disk stops an install with a clear fault, and the same command resumes from the journal', () =>
-  visitSite(201, {}, async (site) => {
-    const stopped = await site.up(undefined, { fullAfter: 20 });
+  withTestRack(201, {}, async (testRack) => {
+    const stopped = await testRack.up(undefined, { fullAfter: 20 });
     expectExit(stopped, 1, 'platform/file-failed');
     expect(faultsOf(stopped)[0]).toMatchObject({
       title: expect.stringMatching(/journal\.jsonl cannot be written: the disk is full$/) as string,
       state: expect.stringContaining('Progress so far is recorded in the journal') as string,
       remedy: expect.stringMatching(/Check free disk space.*run the command again/) as string,
     });
-    expect(await site.journal()).toHaveLength(20);
+    expect(await testRack.journal()).toHaveLength(20);
 
-    expectExit(await site.up(), 0);
-    expect(site.rack.statistics().bootstraps).toBe(1);
-    expect(allWipes(site)).toBe(6);
+    expectExit(await testRack.up(), 0);
+    expect(testRack.rack.statistics().bootstraps).toBe(1);
+    expect(allWipes(testRack)).toBe(6);
   }));

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { expectExit } from '../site/expect-exit.ts';
 import { killPoints } from '../site/sampling.ts';
-import { type Site, startSite } from '../site/start-site.ts';
+import { startTestRack, type TestRack } from '../site/start-site.ts';
 
 /** The end state, which must not depend on how often the installer was killed. */
-async function endState(site: Site) {
-  const { machines, bootstraps, etcdMembers } = site.rack.statistics();
-  const kubeconfig = await site.file('demo.kubeconfig');
-  const talosconfig = await site.file('demo.talosconfig');
+async function endState(testRack: TestRack) {
+  const { machines, bootstraps, etcdMembers } = testRack.rack.statistics();
+  const kubeconfig = await testRack.file('demo.kubeconfig');
+  const talosconfig = await testRack.file('demo.talosconfig');
   return {
     wipes: Object.fromEntries([...machines].map(([name, { wipes }]) => [name, Object.fromEntries(wipes)])),
     appliedConfigs: Object.fromEntries([...machines].map(([name, { appliedConfigs }]) => [name, appliedConfigs])),
@@ -33,16 +33,16 @@ const killed = Array.from({ length: recordsOfARun }, (_, index) => index + 1).fi
 );
 
 const uninterrupted = (async () => {
-  const site = await startSite({ number: 200, speed });
+  const testRack = await startTestRack({ number: 200, speed });
   try {
-    const run = await site.up();
+    const run = await testRack.up();
     return {
       run,
-      state: await endState(site),
-      records: (await site.journal()).length,
+      state: await endState(testRack),
+      records: (await testRack.journal()).length,
     };
   } finally {
-    await site.close();
+    await testRack.close();
   }
 })();
 
@@ -62,16 +62,16 @@ describe('rackwright up, killed after any journal record', () => {
   });
 
   it.concurrent.each(killed)('reaches the same state after a SIGKILL at record %i', async (record) => {
-    const site = await startSite({ number: Math.ceil(record / step), speed });
+    const testRack = await startTestRack({ number: Math.ceil(record / step), speed });
     try {
-      const first = await site.up(undefined, { killAfter: record });
+      const first = await testRack.up(undefined, { killAfter: record });
       expectExit(first, 'SIGKILL');
-      expect(await site.journal()).toHaveLength(record);
-      const second = await site.up();
+      expect(await testRack.journal()).toHaveLength(record);
+      const second = await testRack.up();
       expectExit(second, 0);
-      expect(await endState(site)).toEqual((await uninterrupted).state);
+      expect(await endState(testRack)).toEqual((await uninterrupted).state);
     } finally {
-      await site.close();
+      await testRack.close();
     }
   });
 });

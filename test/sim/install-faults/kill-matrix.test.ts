@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
 import { isExhaustive, killPoints } from '../site/sampling.ts';
-import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
 
 /**
  * Installs the same rack with each supported Talos version and with one, three and five control planes, from blank
@@ -33,9 +33,9 @@ const lives = isExhaustive
     );
 const speed = 20;
 
-async function endState(site: Site) {
-  const { machines, bootstraps, etcdMembers } = site.rack.statistics();
-  const modes = await Promise.all(['demo.kubeconfig', 'demo.talosconfig'].map((name) => site.file(name)));
+async function endState(testRack: TestRack) {
+  const { machines, bootstraps, etcdMembers } = testRack.rack.statistics();
+  const modes = await Promise.all(['demo.kubeconfig', 'demo.talosconfig'].map((name) => testRack.file(name)));
   return {
     wipes: Object.fromEntries(
       [...machines].map(([name, one]) => [name, [...one.wipes.values()].reduce((sum, count) => sum + count, 0)]),
@@ -61,7 +61,7 @@ describe('rackwright up, killed repeatedly', () => {
   it.concurrent.each(lives)(
     'reaches the same state with $controlPlanes control planes on Talos $talosVersion',
     async ({ number, ...size }) => {
-      const site = await startSite({
+      const testRack = await startTestRack({
         number,
         speed,
         change: (scenario) => resizeScenario(scenario, size),
@@ -69,17 +69,17 @@ describe('rackwright up, killed repeatedly', () => {
       });
       try {
         let kills = 0;
-        let last: SiteRun;
+        let last: CommandRun;
         do {
-          last = await site.up(undefined, { killAfter: kills === 0 ? first : every, countsNews: true });
+          last = await testRack.up(undefined, { killAfter: kills === 0 ? first : every, countsOnlyNewRecords: true });
         } while (last.signal === 'SIGKILL' && ++kills);
         expectExit(last, 0);
         // So every record, or every third, was the last one of a killed run.
-        const records = (await site.journal()).map(({ record: { type, step = '' } }) => `${type} ${step}`);
+        const records = (await testRack.journal()).map(({ record: { type, step = '' } }) => `${type} ${step}`);
         expect(kills).toBe(1 + Math.floor((new Set(records).size - first) / every));
-        expect(await endState(site)).toEqual(expectedState(size));
+        expect(await endState(testRack)).toEqual(expectedState(size));
       } finally {
-        await site.close();
+        await testRack.close();
       }
     },
     timeout,

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { startSite } from '../site/start-site.ts';
+import { startTestRack } from '../site/start-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 const looping = 'node-1';
 
 describe('an installed machine in a boot loop', () => {
   it('is held from its third network boot until it is released, even across a restart of Rackwright', async () => {
-    const site = await startSite({
+    const testRack = await startTestRack({
       number: 138,
       speed: 20,
       change: (scenario) => {
@@ -23,20 +23,20 @@ describe('an installed machine in a boot loop', () => {
       },
       changeFile: (text) => resizeRackFile(text, size),
     });
-    const machine = site.rack.machine(looping);
+    const machine = testRack.rack.machine(looping);
     const mac = '3c:ec:ef:77:02:21';
     /** Serves the rack until that event occurs. */
     const serveUntil = (isEnough: (event: StampedEvent) => boolean | Promise<boolean>) =>
-      site.run(['serve', 'rack.yaml'], {
+      testRack.run(['serve', 'rack.yaml'], {
         onEvent: (event, interrupt) => void Promise.resolve(isEnough(event)).then((is) => is && interrupt()),
       });
     const netboots = async () =>
-      (await site.journal()).filter(({ record }) => record.type === 'machine.netbooted').length;
+      (await testRack.journal()).filter(({ record }) => record.type === 'machine.netbooted').length;
     const isFrozen = (event: StampedEvent) =>
       event.type === 'machine.held' && event.reason.includes('not booting from disk');
     try {
       // The firmware network-boots Talos once more, because the install was not confirmed yet.
-      expectExit(await site.up(), 0);
+      expectExit(await testRack.up(), 0);
       expect(await netboots()).toBe(0);
 
       await machine.powerOff();
@@ -60,21 +60,21 @@ describe('an installed machine in a boot loop', () => {
           /^node-1 is installed but requested a network boot 3 times .* rackwright node release/,
         ) as string,
       });
-      expect((await site.journal()).map(({ record }) => record.type)).toContain('machine.frozen');
+      expect((await testRack.journal()).map(({ record }) => record.type)).toContain('machine.frozen');
 
       const held = await serveUntil(asksOfIt);
       expect(held.events.find(asksOfIt)).toMatchObject({
         decision: expect.stringContaining('is installed but') as string,
       });
 
-      const release = await site.run(['node', 'release', 'rack.yaml', looping, '--reason', 'boot order fixed'], {
+      const release = await testRack.run(['node', 'release', 'rack.yaml', looping, '--reason', 'boot order fixed'], {
         isPlain: true,
       });
       expectExit(release, 0);
       const free = await serveUntil(asksOfIt);
       expect(free.events.find(asksOfIt)).toMatchObject({ decision: expect.stringContaining('disk') as string });
     } finally {
-      await site.close();
+      await testRack.close();
     }
   });
 });

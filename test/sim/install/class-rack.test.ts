@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { type SiteRun, startSite } from '../site/start-site.ts';
+import { type CommandRun, startTestRack } from '../site/start-site.ts';
 
 const speed = 20;
 const number = 139;
@@ -27,23 +27,23 @@ function chooseWorkers(text: string): string {
   });
 }
 
-const startedInstalls = ({ events }: SiteRun) =>
+const startedInstalls = ({ events }: CommandRun) =>
   events.flatMap((event) =>
     event.type === 'step.started' && event.step.startsWith('install/') ? [event.machine ?? ''] : [],
   );
 
 describe('rackwright up with machines selected by a class', () => {
   it('installs the same machines after a SIGKILL, even if another one matches by then', async () => {
-    const site = await startSite({
+    const testRack = await startTestRack({
       number,
       speed,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: chooseWorkers,
     });
     try {
-      const late = site.rack.machine('node-3');
+      const late = testRack.rack.machine('node-3');
       await late.powerOff();
-      const killed = await site.up(undefined, {
+      const killed = await testRack.up(undefined, {
         onEvent: (event, _, kill) => {
           if (event.type !== 'step.started' || event.step !== 'install/storage-1') return;
           // A third matching machine boots after the two were selected.
@@ -59,10 +59,10 @@ describe('rackwright up with machines selected by a class', () => {
         ['storage-2', 'S64HNE0T500122'],
       ]);
 
-      const resumed = await site.up();
+      const resumed = await testRack.up();
       expectExit(resumed, 0);
       expect(startedInstalls(resumed)).not.toContain('storage-3');
-      const { machines, bootstraps } = site.rack.statistics();
+      const { machines, bootstraps } = testRack.rack.statistics();
       const wipes = [...machines].map(([name, one]) => [
         name,
         [...one.wipes.values()].reduce((sum, count) => sum + count),
@@ -70,7 +70,7 @@ describe('rackwright up with machines selected by a class', () => {
       expect(Object.fromEntries(wipes)).toEqual({ 'cp-1': 1, 'node-1': 1, 'node-2': 1, 'node-3': 0, stranger: 0 });
       expect(bootstraps).toBe(1);
     } finally {
-      await site.close();
+      await testRack.close();
     }
   });
 });

@@ -96,7 +96,7 @@ describe('the rack file of examples/three-nodes', () => {
       lan: { dhcpServer: '127.106.211.1', prefixLength: 16 },
       speed,
       seed: 5,
-      fluxBringsPodNetwork: true,
+      fluxInstallsCni: true,
     };
     rack = await startRack(scenario, time.clock);
     rack.powerOn();

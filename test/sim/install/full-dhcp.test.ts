@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { startSite } from '../site/start-site.ts';
+import { startTestRack } from '../site/start-site.ts';
 
 const number = 137;
 const size = { controlPlanes: 1, workers: 1 };
@@ -27,7 +27,7 @@ function servingAddresses(text: string): string {
 
 describe('rackwright up as the only DHCP server', () => {
   it('leases each machine its final address or a pool address, and installs it there', async () => {
-    const site = await startSite({
+    const testRack = await startTestRack({
       number,
       speed: 20,
       change: (scenario) => {
@@ -37,7 +37,7 @@ describe('rackwright up as the only DHCP server', () => {
       changeFile: servingAddresses,
     });
     try {
-      const run = await site.up();
+      const run = await testRack.up();
       expectExit(run, 0);
       const given = run.events.flatMap((event) =>
         event.type === 'lease.changed' && event.state === 'given' ? [[event.mac, event.address]] : [],
@@ -46,10 +46,10 @@ describe('rackwright up as the only DHCP server', () => {
         '3c:ec:ef:77:01:11': expect.stringMatching(`^127\\.${number}\\.3\\.\\d$`) as string,
         '3c:ec:ef:77:02:21': `127.${number}.0.21`,
       });
-      const { bootstraps, etcdMembers } = site.rack.statistics();
+      const { bootstraps, etcdMembers } = testRack.rack.statistics();
       expect([bootstraps, etcdMembers.map(({ hostname }) => hostname)]).toEqual([1, ['cp-1']]);
     } finally {
-      await site.close();
+      await testRack.close();
     }
   });
 });

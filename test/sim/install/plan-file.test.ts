@@ -3,41 +3,41 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
 
 const speed = 30;
 let number = 130;
 
-async function withSite(visit: (site: Site) => Promise<void>): Promise<void> {
-  const site = await startSite({ number: ++number, speed });
+async function withSite(visit: (testRack: TestRack) => Promise<void>): Promise<void> {
+  const testRack = await startTestRack({ number: ++number, speed });
   try {
-    await visit(site);
+    await visit(testRack);
   } finally {
-    await site.close();
+    await testRack.close();
   }
 }
 
-const plan = (site: Site, ...flags: string[]) => site.run(['plan', 'install', 'rack.yaml', ...flags]);
+const plan = (testRack: TestRack, ...flags: string[]) => testRack.run(['plan', 'install', 'rack.yaml', ...flags]);
 const planFile = 'demo.plan.json';
-const apply = (site: Site, ...flags: string[]) => site.run(['apply', planFile, ...flags]);
+const apply = (testRack: TestRack, ...flags: string[]) => testRack.run(['apply', planFile, ...flags]);
 
-const faultOf = ({ events }: SiteRun) => {
+const faultOf = ({ events }: CommandRun) => {
   const last = events.findLast((event) => event.type === 'run.finished');
   return last?.type === 'run.finished' ? last.fault : undefined;
 };
-const of = <Type extends StampedEvent['type']>({ events }: SiteRun, type: Type) =>
+const of = <Type extends StampedEvent['type']>({ events }: CommandRun, type: Type) =>
   events.filter((event): event is Extract<StampedEvent, { type: Type }> => event.type === type);
-const wipes = (site: Site) =>
-  [...site.rack.statistics().machines.values()].flatMap((machine) => [...machine.wipes.values()]);
+const wipes = (testRack: TestRack) =>
+  [...testRack.rack.statistics().machines.values()].flatMap((machine) => [...machine.wipes.values()]);
 
 describe('a plan file', () => {
   it.concurrent('is written without side effects, applied once, and then has nothing left to do', () =>
-    withSite(async (site) => {
-      const planned = await plan(site);
+    withSite(async (testRack) => {
+      const planned = await plan(testRack);
       expectExit(planned, 2);
-      expect(wipes(site).filter((count) => count > 0)).toEqual([]);
-      await expect(site.journal()).rejects.toThrow('ENOENT');
-      const { text, mode } = await site.file(planFile);
+      expect(wipes(testRack).filter((count) => count > 0)).toEqual([]);
+      await expect(testRack.journal()).rejects.toThrow('ENOENT');
+      const { text, mode } = await testRack.file(planFile);
       expect(mode).toBe(0o600);
       expect(text).not.toMatch(/BEGIN|PRIVATE|AGE-SECRET/);
       const [proposed] = of(planned, 'plan.proposed');
@@ -47,53 +47,53 @@ describe('a plan file', () => {
       expect(node?.changes).toContainEqual({ document: 'main', path: 'machine.type', after: 'worker' });
       expect(of(planned, 'check.finished').filter(({ status }) => status === 'fail')).toEqual([]);
 
-      const edited = join(site.folder, 'edited');
+      const edited = join(testRack.folder, 'edited');
       await writeFile(edited, text.replace('naa.55cd2e4152c1ab10', 'naa.55cd2e4152c1ab11'));
-      const refused = await site.run(['apply', 'edited', '--yes']);
+      const refused = await testRack.run(['apply', 'edited', '--yes']);
       expectExit(refused, 4, 'installer/plan-edited');
 
-      const asked = await apply(site, '--yes');
+      const asked = await apply(testRack, '--yes');
       expectExit(asked, 3, 'installer/not-approved');
       expect(asked.err).toContain('--confirm node-3');
-      expect(wipes(site).filter((count) => count > 0)).toEqual([]);
+      expect(wipes(testRack).filter((count) => count > 0)).toEqual([]);
 
-      const killed = await site.run(['apply', planFile, '--yes', '--confirm', 'node-3'], { killAfter: 9 });
+      const killed = await testRack.run(['apply', planFile, '--yes', '--confirm', 'node-3'], { killAfter: 9 });
       expectExit(killed, 'SIGKILL');
-      expectExit(await apply(site, '--yes'), 0);
-      expect(wipes(site).filter((count) => count > 0)).toEqual([1, 1, 1, 1, 1, 1]);
-      const again = await plan(site);
+      expectExit(await apply(testRack, '--yes'), 0);
+      expect(wipes(testRack).filter((count) => count > 0)).toEqual([1, 1, 1, 1, 1, 1]);
+      const again = await plan(testRack);
       expectExit(again, 0);
-      expect(await readFile(join(site.folder, planFile), 'utf8')).toBe(text);
+      expect(await readFile(join(testRack.folder, planFile), 'utf8')).toBe(text);
     }));
 
   it.concurrent('is rejected if a machine or the rack file has changed, and names the change', () =>
-    withSite(async (site) => {
-      expectExit(await plan(site), 2);
-      const cp = site.rack.machine('cp-2');
+    withSite(async (testRack) => {
+      expectExit(await plan(testRack), 2);
+      const cp = testRack.rack.machine('cp-2');
       await cp.powerOff();
       cp.powerOn();
-      const changed = await apply(site, '--yes', '--confirm', 'demo');
+      const changed = await apply(testRack, '--yes', '--confirm', 'demo');
       expectExit(changed, 3, 'installer/facts-changed');
       expect(faultOf(changed)?.title).toMatch(/cp-2: certificate was \S+ and is \S+$/);
 
-      await site.changeFile((text) => `${text}# a word\n`);
-      const other = await apply(site, '--yes', '--confirm', 'demo');
+      await testRack.changeFile((text) => `${text}# a word\n`);
+      const other = await apply(testRack, '--yes', '--confirm', 'demo');
       expectExit(other, 3, 'installer/rack-file-changed');
-      await site.changeFile((text) => text.replace('name: demo', 'name: other'));
-      const foreign = await apply(site, '--yes');
+      await testRack.changeFile((text) => text.replace('name: demo', 'name: other'));
+      const foreign = await apply(testRack, '--yes');
       expectExit(foreign, 4, 'installer/plan-of-other-rack');
-      expect(wipes(site).filter((count) => count > 0)).toEqual([]);
+      expect(wipes(testRack).filter((count) => count > 0)).toEqual([]);
     }));
 
   it.concurrent('a failed check blocks only its own machine, until it is overridden with a reason', () =>
-    withSite(async (site) => {
-      await site.changeFile((text) => text.replace('version: v1.13.9', 'version: v1.14.0'));
-      const dry = await site.up(['--dry-run']);
+    withSite(async (testRack) => {
+      await testRack.changeFile((text) => text.replace('version: v1.13.9', 'version: v1.14.0'));
+      const dry = await testRack.up(['--dry-run']);
       expectExit(dry, 3, 'installer/checks-failed');
       expect(faultOf(dry)?.title).toContain('talos-version: It booted Talos v1.13.9; v1.14.0 will be installed.');
-      const final = await site.up(['--dry-run', '--override', 'install-disk=because']);
+      const final = await testRack.up(['--dry-run', '--override', 'install-disk=because']);
       expectExit(final, 4, 'installer/override-refused');
-      const some = await site.up(['--dry-run', '--override', 'talos-version@cp-1=a try in the lab']);
+      const some = await testRack.up(['--dry-run', '--override', 'talos-version@cp-1=a try in the lab']);
       expectExit(some, 2);
       const [proposed] = of(some, 'plan.proposed');
       const written = proposed?.plan.machines.filter(({ writes }) => writes !== undefined).map(({ name }) => name);
@@ -102,6 +102,6 @@ describe('a plan file', () => {
       expect(
         of(some, 'check.finished').filter(({ check, override }) => check === 'talos-version' && override !== undefined),
       ).toMatchObject([{ check: 'talos-version', machine: 'cp-1', status: 'fail', override: 'a try in the lab' }]);
-      expect(wipes(site).filter((count) => count > 0)).toEqual([]);
+      expect(wipes(testRack).filter((count) => count > 0)).toEqual([]);
     }));
 });

@@ -6,8 +6,8 @@ import { startLinstorController } from '../../../simulator/linstor/start-linstor
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { RackScenario } from '../../../simulator/scenario.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { startSite } from '../site/start-site.ts';
-import { visitSite } from '../site/visit-site.ts';
+import { startTestRack } from '../site/start-site.ts';
+import { withTestRack } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 
@@ -40,20 +40,20 @@ describe('rackwright up with a platform and without a repository', () => {
       changeFile: (text: string) =>
         withDisks(withPlatform(resizeRackFile(text, size))).replaceAll('127.77.', '127.227.'),
     };
-    return visitSite(227, wish, async (site) => {
-      await writeFile(join(site.folder, 'values.yaml'), '{}');
+    return withTestRack(227, wish, async (testRack) => {
+      await writeFile(join(testRack.folder, 'values.yaml'), '{}');
       let linstor: Promise<void> | undefined;
-      const killed = await site.up(undefined, {
+      const killed = await testRack.up(undefined, {
         onEvent(event, _interrupt, kill) {
           // The simulated Flux installs no charts.
           if (event.type === 'step.done' && event.step === 'flux/controllers')
-            linstor = site.file('demo.kubeconfig').then(({ text }) => startLinstorController(text));
+            linstor = testRack.file('demo.kubeconfig').then(({ text }) => startLinstorController(text));
           if (event.type === 'step.started' && event.step === 'pool/node-1') kill();
         },
       });
       await linstor;
       expectExit(killed, 'SIGKILL');
-      const up = await site.up();
+      const up = await testRack.up();
       expectExit(up, 0);
       const done = up.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
       expect(done).toEqual(expect.arrayContaining(['pool/node-1', 'volume/written', 'volume/read']));
@@ -61,21 +61,21 @@ describe('rackwright up with a platform and without a repository', () => {
         outcome: 'handed off to Flux',
         next: expect.stringMatching(/^kubectl/) as string,
       });
-      expect((await site.up()).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
+      expect((await testRack.up()).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
     });
   });
 
   it.concurrent('installs the CNI and every layer in order, applies later additions, and serves a source without tags', async () => {
-    const site = await startSite({
+    const testRack = await startTestRack({
       number: 226,
       speed: 20,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => withPlatform(resizeRackFile(text, size)).replaceAll('127.77.', '127.226.'),
     });
     try {
-      const values = join(site.folder, 'values.yaml');
+      const values = join(testRack.folder, 'values.yaml');
       await writeFile(values, 'replicaCount: 2\n');
-      const up = await site.up(undefined, {
+      const up = await testRack.up(undefined, {
         // Editing a file after the plan was shown does not affect what is written.
         onEvent: ({ type }) => {
           if (type === 'plan.proposed') void writeFile(values, 'no: [values');
@@ -89,31 +89,33 @@ describe('rackwright up with a platform and without a repository', () => {
       expect(done.filter((step) => inOrder.includes(step))).toEqual(inOrder);
       expect(done).toEqual(expect.arrayContaining(['nodes-ready', 'platform/metallb-config']));
 
-      const status = await site.run(['platform', 'status'], { isPlain: true });
+      const status = await testRack.run(['platform', 'status'], { isPlain: true });
       expect(status.out).toMatch(/^LAYER +STATE +MESSAGE\n/);
       expect(status.out).toContain('linstor-config');
       expectExit(status, 0);
 
-      await site.changeFile((text) => text.replace('profile: minimal', 'profile: minimal\n  with: [metrics-server]'));
-      const missing = await site.run(['platform', 'status', '-o', 'name'], { isPlain: true });
+      await testRack.changeFile((text) =>
+        text.replace('profile: minimal', 'profile: minimal\n  with: [metrics-server]'),
+      );
+      const missing = await testRack.run(['platform', 'status', '-o', 'name'], { isPlain: true });
       expect(missing.out.split('\n')[0]).toBe('layer/metrics-server');
       expectExit(missing, 2);
-      const diff = await site.run(['platform', 'diff'], { isPlain: true });
+      const diff = await testRack.run(['platform', 'diff'], { isPlain: true });
       expect(diff.out).toMatch(
         /^LAYER .*\nmetrics-server +HelmRepository \S+ +add *\nmetrics-server +HelmChart \S+ +add *\nmetrics-server +HelmRelease \S+ +add *\n$/,
       );
       expectExit(diff, 2);
-      await site.changeFile((text) => `${text}storage: { replicas: 1 }\n`);
-      const fewer = await site.run(['platform', 'status'], { isPlain: true });
+      await testRack.changeFile((text) => `${text}storage: { replicas: 1 }\n`);
+      const fewer = await testRack.run(['platform', 'status'], { isPlain: true });
       expect(fewer.out).toContain('StorageClass replicated was created for a different set of machines');
-      expectExit(await site.up(), 0);
-      expectExit(await site.run(['platform', 'status'], { isPlain: true }), 0);
+      expectExit(await testRack.up(), 0);
+      expectExit(await testRack.run(['platform', 'status'], { isPlain: true }), 0);
 
       const source = "source: { kind: OCIRepository, url: 'oci://127.226.0.1:5226/platform', tag: main, served: true }";
-      await site.changeFile((text) => text.replace('flux:', `flux:\n  ${source}`));
+      await testRack.changeFile((text) => text.replace('flux:', `flux:\n  ${source}`));
       const statusOf = async (path: string) => (await fetch(`http://127.226.0.1:5226/v2/${path}`)).status;
       let answers: Promise<number[]> | undefined;
-      await site.up(undefined, {
+      await testRack.up(undefined, {
         // The simulated Flux does not read artifacts, so its layers never appear.
         onEvent: (event, interrupt) => {
           if (event.type !== 'step.done' || event.step !== 'flux/hand-off') return;
@@ -122,7 +124,7 @@ describe('rackwright up with a platform and without a repository', () => {
       });
       expect(await answers).toEqual([200, 404]);
     } finally {
-      await site.close();
+      await testRack.close();
     }
   });
 });

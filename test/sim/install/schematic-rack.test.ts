@@ -4,7 +4,7 @@ import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.t
 import { parseTalosconfig, schematicId, type TalosKeys } from '../../../talos/index.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { startSite } from '../site/start-site.ts';
+import { startTestRack } from '../site/start-site.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 const schematic = { customization: { systemExtensions: { officialExtensions: ['siderolabs/drbd'] } } };
@@ -20,22 +20,22 @@ const withPatch = (text: string, value: string): string =>
 
 describe('rackwright up with a schematic and patches', () => {
   it('rejects a patch that changed during the install, and ends with machines that run the schematic', async () => {
-    const site = await startSite({
+    const testRack = await startTestRack({
       number: 136,
       speed: 20,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => withPatch(resizeRackFile(text, size), 'hello'),
     });
     try {
-      const killed = await site.up(undefined, {
+      const killed = await testRack.up(undefined, {
         onEvent: (event, _, kill) => {
           if (event.type === 'step.done' && event.step === 'install/cp-1') kill();
         },
       });
       expectExit(killed, 'SIGKILL');
 
-      await site.changeFile((text) => withPatch(text, 'good morning'));
-      const refused = await site.up();
+      await testRack.changeFile((text) => withPatch(text, 'good morning'));
+      const refused = await testRack.up();
       expectExit(refused, 3);
       expect(refused.events.at(-1)).toMatchObject({
         type: 'run.finished',
@@ -45,16 +45,16 @@ describe('rackwright up with a schematic and patches', () => {
         },
       });
 
-      await site.changeFile((text) => withPatch(text, 'hello'));
-      expectExit(await site.up(), 0);
-      const [context] = parseTalosconfig((await site.file('demo.talosconfig')).text).contexts;
-      const { machines } = parse((await site.file('rack.yaml')).text) as { machines: { address: string }[] };
+      await testRack.changeFile((text) => withPatch(text, 'hello'));
+      expectExit(await testRack.up(), 0);
+      const [context] = parseTalosconfig((await testRack.file('demo.talosconfig')).text).contexts;
+      const { machines } = parse((await testRack.file('rack.yaml')).text) as { machines: { address: string }[] };
       for (const { address } of machines) {
         const { image } = await observeTalos({ address, keys: context?.keys as TalosKeys });
         expect([address, image?.schematic]).toEqual([address, schematicId(schematic)]);
       }
     } finally {
-      await site.close();
+      await testRack.close();
     }
   });
 });

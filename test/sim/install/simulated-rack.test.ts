@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
-  arrangeFlux,
+  adaptFluxManifest,
   connectKube,
   fluxObjects,
   type KubeClient,
@@ -10,14 +10,14 @@ import {
 } from '../../../cluster/index.ts';
 import { isReady } from '../../../simulator/kubernetes/node-object.ts';
 import { type Lab, startLab } from '../../../simulator/lab.fixture.ts';
-import type { LabWish } from '../../../simulator/lab-scenario.fixture.ts';
+import type { LabOptions } from '../../../simulator/lab-scenario.fixture.ts';
 import { type TalosClient } from '../../../talos/index.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
 
 let lab: Lab | undefined;
 let kube: KubeClient | undefined;
 const open = async (client: TalosClient) => (kube = connectKube(await client.kubeconfig()));
-const start = async (wish: LabWish) => (lab = await startLab(wish));
+const start = async (wish: LabOptions) => (lab = await startLab(wish));
 afterEach(async () => {
   await kube?.close();
   await lab?.close();
@@ -80,7 +80,10 @@ describe('a simulated rack', () => {
     expect((await stage(on, 'cp-1', 'running')).unmetConditions.join()).toContain('nodeReady');
     const api = await open(client);
     const release = await readFile('simulator/flux-install.yaml', 'utf8');
-    const objects = arrangeFlux(parseManifests(release, 'install.yaml'), { cni: 'none', dnsDomain: 'cluster.local' });
+    const objects = adaptFluxManifest(parseManifests(release, 'install.yaml'), {
+      cni: 'none',
+      dnsDomain: 'cluster.local',
+    });
     const { source, kustomization } = fluxObjects({
       kind: 'OCIRepository',
       url: 'oci://registry.example/lab',

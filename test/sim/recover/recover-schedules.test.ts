@@ -4,7 +4,7 @@ import { faultFrom } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { faultsOf } from '../site/expect-exit.ts';
 import { isExhaustive } from '../site/sampling.ts';
-import { membersAt, visitCluster } from '../site/visit-cluster.ts';
+import { etcdMemberNames, withInstalledCluster } from '../site/visit-cluster.ts';
 import { wipesOf } from '../site/visit-site.ts';
 
 const spares = 2;
@@ -31,24 +31,26 @@ const hardest: Turn[] = (
 ).map(([what, name]) => ({ what, name, killAfter: undefined }));
 
 const live = (turns: readonly Turn[]) =>
-  visitCluster(94, { controlPlanes: 3, workers: 0, spares }, async (site, putSpareInto) => {
+  withInstalledCluster(94, { controlPlanes: 3, workers: 0, spares }, async (testRack, assignSpare) => {
     /** The spare that each rack file entry currently refers to. */
     const successors = new Map<string, string>();
     const wipes = (but: string | undefined) =>
-      [...site.rack.statistics().machines.keys()].filter((one) => one !== but).map((one) => [one, wipesOf(site, one)]);
+      [...testRack.rack.statistics().machines.keys()]
+        .filter((one) => one !== but)
+        .map((one) => [one, wipesOf(testRack, one)]);
     const told: string[] = [];
     for (const { what, name, killAfter } of turns) {
       if (what === 'replace' && !successors.has(name) && successors.size < spares)
-        successors.set(name, await putSpareInto(name));
+        successors.set(name, await assignSpare(name));
       const meant = successors.get(name) ?? name;
       const named = what === 'remove' || what === 'replace' ? meant : undefined;
-      const before = { wipes: wipes(named), members: membersAt(site).filter((one) => one !== name) };
-      if (what === 'dies') for (const one of [name, meant]) await site.rack.machine(one).powerOff();
+      const before = { wipes: wipes(named), members: etcdMemberNames(testRack).filter((one) => one !== name) };
+      if (what === 'dies') for (const one of [name, meant]) await testRack.rack.machine(one).powerOff();
       // It returns with its old disk, even if it has been replaced.
-      else if (what === 'returns') site.rack.machine(name).powerOn();
+      else if (what === 'returns') testRack.rack.machine(name).powerOn();
       else {
-        if (what === 'replace' && meant !== name) site.rack.machine(meant).powerOn();
-        const run = await site.run(
+        if (what === 'replace' && meant !== name) testRack.rack.machine(meant).powerOn();
+        const run = await testRack.run(
           ['node', what, name, '--yes', '--confirm', name, '--wait', '5'],
           killAfter === undefined ? {} : { killAfter },
         );
@@ -56,15 +58,22 @@ const live = (turns: readonly Turn[]) =>
         told.push(`${what} ${name}: ${faultsOf(run)[0]?.title ?? run.exitCode}`);
         expect(faultsOf(run).filter(({ code }) => code === faultFrom(new Error('a bug')).code)).toEqual([]);
       }
-      await site.clock.sleep(minutes(what === 'returns' ? 4 : 1));
-      const members = membersAt(site);
-      const { bootstraps, rashRemovals, usurpations } = site.rack.statistics();
-      expect({ bootstraps, rashRemovals, usurpations }).toEqual({ bootstraps: 1, rashRemovals: 0, usurpations: 0 });
+      await testRack.clock.sleep(minutes(what === 'returns' ? 4 : 1));
+      const members = etcdMemberNames(testRack);
+      const { bootstraps, unsafeRemovals, replacedMembers } = testRack.rack.statistics();
+      expect({ bootstraps, unsafeRemovals, replacedMembers }).toEqual({
+        bootstraps: 1,
+        unsafeRemovals: 0,
+        replacedMembers: 0,
+      });
       expect(members).toEqual(expect.arrayContaining(before.members));
       expect(wipes(named)).toEqual(before.wipes);
     }
     if (turns === hardest)
-      expect([membersAt(site), wipesOf(site, 'cp-4')], told.join('\n')).toEqual([['cp-1', 'cp-2', 'cp-3'], 1]);
+      expect([etcdMemberNames(testRack), wipesOf(testRack, 'cp-4')], told.join('\n')).toEqual([
+        ['cp-1', 'cp-2', 'cp-3'],
+        1,
+      ]);
   });
 
 it(

@@ -2,88 +2,88 @@ import { describe, expect, it } from 'vitest';
 import { minutes } from '../../../core/values/millis.ts';
 import { expectExit, faultsOf } from '../site/expect-exit.ts';
 import { followRunbook } from '../site/follow-runbook.ts';
-import type { SiteRun } from '../site/start-site.ts';
-import { membersAt, visitCluster } from '../site/visit-cluster.ts';
+import type { CommandRun } from '../site/start-site.ts';
+import { etcdMemberNames, withInstalledCluster } from '../site/visit-cluster.ts';
 import { wipesOf } from '../site/visit-site.ts';
 
-const atCluster = (number: number, visit: Parameters<typeof visitCluster>[2]) =>
-  visitCluster(number, { controlPlanes: 3, workers: 0 }, visit);
+const atCluster = (number: number, visit: Parameters<typeof withInstalledCluster>[2]) =>
+  withInstalledCluster(number, { controlPlanes: 3, workers: 0 }, visit);
 
 const yes = ['--yes', '--confirm', 'cp-2'];
-const found = ({ events }: SiteRun) =>
+const found = ({ events }: CommandRun) =>
   events.flatMap((event) => (event.type === 'trouble.found' ? [`${event.kind} ${event.machine}`] : []));
 
 describe('rackwright recover', () => {
   it.concurrent('removes a dead control plane while etcd has quorum, and installs a replacement', () =>
-    atCluster(230, async (site, putSpareInto) => {
-      const well = await site.run(['recover', '--override', 'others-well=is one of its gates']);
+    atCluster(230, async (testRack, assignSpare) => {
+      const well = await testRack.run(['recover', '--override', 'others-well=is one of its gates']);
       expectExit(well, 0);
       expect(found(well)).toEqual([]);
 
-      await site.rack.machine('cp-2').powerOff();
-      const shown = await site.run(['recover', '--dry-run']);
+      await testRack.rack.machine('cp-2').powerOff();
+      const shown = await testRack.run(['recover', '--dry-run']);
       expectExit(shown, 2);
       expect(found(shown)).toEqual(['control-plane-dead cp-2']);
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-2', 'cp-3']);
 
-      const out = await site.run(['recover', ...yes]);
+      const out = await testRack.run(['recover', ...yes]);
       expectExit(out, 0);
       expect(out.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: 'etcd backup' }));
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-3']);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-3']);
 
-      const missing = await site.run(['recover', ...yes]);
+      const missing = await testRack.run(['recover', ...yes]);
       expectExit(missing, 3, 'agent/no-successor');
       expect(found(missing)).toEqual(['control-plane-missing cp-2']);
 
-      site.rack.machine('cp-2').powerOn();
-      await site.clock.sleep(minutes(4));
-      expect((await site.run(['status'], { isPlain: true })).out).toContain('is running from its old disk');
+      testRack.rack.machine('cp-2').powerOn();
+      await testRack.clock.sleep(minutes(4));
+      expect((await testRack.run(['status'], { isPlain: true })).out).toContain('is running from its old disk');
       const reader = { types: ['cp-2'] };
-      expect(await followRunbook(site, 'removed-machine-returned', reader)).toContain('removed-returned');
-      await site.clock.sleep(minutes(1));
-      expect(site.rack.machine('cp-2').isOn).toBe(false);
+      expect(await followRunbook(testRack, 'removed-machine-returned', reader)).toContain('removed-returned');
+      await testRack.clock.sleep(minutes(1));
+      expect(testRack.rack.machine('cp-2').isOn).toBe(false);
 
-      await putSpareInto('cp-2');
-      const replaced = await site.run(['node', 'replace', 'cp-2', ...yes]);
+      await assignSpare('cp-2');
+      const replaced = await testRack.run(['node', 'replace', 'cp-2', ...yes]);
       expectExit(replaced, 0);
       expect(faultsOf(replaced)).toEqual([]);
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
-      expect([wipesOf(site, 'cp-2'), wipesOf(site, 'cp-4')]).toEqual([1, 1]);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-2', 'cp-3']);
+      expect([wipesOf(testRack, 'cp-2'), wipesOf(testRack, 'cp-4')]).toEqual([1, 1]);
     }));
 
   it.concurrent('replaces it in one run if the replacement is in the rack file, and resumes after any kill', () =>
-    atCluster(231, async (site, putSpareInto) => {
-      await site.rack.machine('cp-2').powerOff();
-      await putSpareInto('cp-2');
+    atCluster(231, async (testRack, assignSpare) => {
+      await testRack.rack.machine('cp-2').powerOff();
+      await assignSpare('cp-2');
       for (const killAfter of [5, 6]) {
-        const run = await site.run(['node', 'replace', 'cp-2', ...yes], { killAfter });
+        const run = await testRack.run(['node', 'replace', 'cp-2', ...yes], { killAfter });
         if (run.signal !== 'SIGKILL') expectExit(run, 0);
       }
-      const last = await site.run(['node', 'replace', 'cp-2', ...yes]);
+      const last = await testRack.run(['node', 'replace', 'cp-2', ...yes]);
       expectExit(last, 0);
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
-      expect([wipesOf(site, 'cp-2'), wipesOf(site, 'cp-4')]).toEqual([1, 1]);
-      expect(site.rack.statistics().bootstraps).toBe(1);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-2', 'cp-3']);
+      expect([wipesOf(testRack, 'cp-2'), wipesOf(testRack, 'cp-4')]).toEqual([1, 1]);
+      expect(testRack.rack.statistics().bootstraps).toBe(1);
       // The dead machine returns with its old disk, and is not treated as a member.
-      site.rack.machine('cp-2').powerOn();
-      expectExit(await site.run(['node', 'replace', 'cp-2', ...yes]), 0);
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-2', 'cp-3']);
+      testRack.rack.machine('cp-2').powerOn();
+      expectExit(await testRack.run(['node', 'replace', 'cp-2', ...yes]), 0);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-2', 'cp-3']);
     }));
 });
 
 describe('rackwright node remove', () => {
   it.concurrent('removes a control plane from everything that refers to it', () =>
-    atCluster(234, async (site) => {
-      const before = await site.file('demo.talosconfig');
+    atCluster(234, async (testRack) => {
+      const before = await testRack.file('demo.talosconfig');
       expect(before.text).toContain('127.234.0.13');
-      expectExit(await site.run(['node', 'remove', 'cp-3', '--yes', '--confirm', 'cp-3']), 0);
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-2']);
-      expect(site.rack.statistics().machines.get('cp-3')?.maintenanceBoots).toBe(2);
-      const after = await site.file('demo.talosconfig');
+      expectExit(await testRack.run(['node', 'remove', 'cp-3', '--yes', '--confirm', 'cp-3']), 0);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-2']);
+      expect(testRack.rack.statistics().machines.get('cp-3')?.maintenanceBoots).toBe(2);
+      const after = await testRack.file('demo.talosconfig');
       expect(after.text).toContain('127.234.0.12');
       expect(after.text).not.toContain('127.234.0.13');
       // It waits with an empty disk, and is still in the rack file.
-      expectExit(await site.run(['node', 'replace', 'cp-2', ...yes]), 0);
-      expect(membersAt(site)).toEqual(['cp-1', 'cp-2']);
+      expectExit(await testRack.run(['node', 'replace', 'cp-2', ...yes]), 0);
+      expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-2']);
     }));
 });

@@ -1,9 +1,13 @@
 import { connectTalos, parseTalosconfig, resourceKinds } from '../../../talos/index.ts';
-import type { Site } from './start-site.ts';
+import type { TestRack } from './start-site.ts';
 
 /** Changes a machine config outside Rackwright, as `talosctl edit machineconfig` does. */
-export async function editConfig(site: Site, address: string, change: (config: string) => string): Promise<void> {
-  const [context] = parseTalosconfig((await site.file('demo.talosconfig')).text).contexts;
+export async function editConfig(
+  testRack: TestRack,
+  address: string,
+  change: (config: string) => string,
+): Promise<void> {
+  const [context] = parseTalosconfig((await testRack.file('demo.talosconfig')).text).contexts;
   const client = connectTalos({ address, keys: context!.keys! });
   const { machineConfigs } = resourceKinds;
   const running = machineConfigs.spec.parse((await client.cosiGet({ ...machineConfigs, id: 'v1alpha1' }))?.spec);

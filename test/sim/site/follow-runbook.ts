@@ -3,9 +3,9 @@ import { expect } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { expectExit } from './expect-exit.ts';
 import { killPoints } from './sampling.ts';
-import type { Site, SiteRun } from './start-site.ts';
+import type { CommandRun, TestRack } from './start-site.ts';
 
-export interface Reader {
+export interface RunbookOptions {
   /** The names that the operator types when prompted. */
   readonly types?: readonly string[];
   /** The fault code that the last command may end with, which the operator has to fix. */
@@ -18,9 +18,9 @@ export interface Reader {
  * after new journal records and run again until it finishes. Returns the problem kinds that were found.
  */
 export async function followRunbook(
-  site: Site,
+  testRack: TestRack,
   page: string,
-  { types = [], leftWith, onEvent = () => undefined }: Reader = {},
+  { types = [], leftWith, onEvent = () => undefined }: RunbookOptions = {},
 ): Promise<readonly string[]> {
   const text = await readFile(`docs/runbooks/${page}.md`, 'utf8');
   const commands = [...text.matchAll(/^ {4}rackwright ([^#\n]+)/gm)].map(([, words = '']) => words.trim().split(' '));
@@ -29,16 +29,16 @@ export async function followRunbook(
   const found = new Set<string>();
   for (const argv of commands) {
     if (argv.includes('--dry-run')) {
-      const before = await site.journal();
-      expectExit(await site.run(argv), 2);
-      expect(await site.journal()).toEqual(before);
+      const before = await testRack.journal();
+      expectExit(await testRack.run(argv), 2);
+      expect(await testRack.journal()).toEqual(before);
       continue;
     }
     const { first, every } = killPoints(`runbook ${page}`, 12);
     let killAfter = first;
-    let run: SiteRun;
+    let run: CommandRun;
     do {
-      run = await site.run([...argv, ...answers], { killAfter, countsNews: true, onEvent });
+      run = await testRack.run([...argv, ...answers], { killAfter, countsOnlyNewRecords: true, onEvent });
       killAfter = every;
       for (const event of run.events) if (event.type === 'trouble.found') found.add(event.kind);
     } while (run.signal === 'SIGKILL');

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { largeRack } from '../../../simulator/large-rack.ts';
-import { type Site, startSite } from './start-site.ts';
+import { startTestRack, type TestRack } from './start-site.ts';
 
 /** The number of the large rack's network. Only one can run at a time, and not alongside the `sim` suite. */
 const number = 106;
@@ -10,16 +10,16 @@ const number = 106;
  * Starts a rack of this many machines: three control planes, and workers named from `m-0001`. Its rack file specifies
  * Talos v1.13.8.
  */
-export function startLargeSite({
+export function startLargeTestRack({
   machines,
-  ...wish
+  ...options
 }: { readonly machines: number } & Pick<
-  Parameters<typeof startSite>[0],
+  Parameters<typeof startTestRack>[0],
   'speed' | 'isRealTime' | 'launch'
->): Promise<Site> {
+>): Promise<TestRack> {
   const { scenario, rackFile } = largeRack({
     machines,
-    speed: wish.speed,
+    speed: options.speed,
     bootServer: {
       address: '127.0.0.1',
       dhcpPort: 20_000 + number,
@@ -31,5 +31,5 @@ export function startLargeSite({
     fluxManifestPath: resolve('simulator/flux-install.yaml'),
   });
   const text = stringify({ ...rackFile, name: 'demo', talos: { version: 'v1.13.8' } });
-  return startSite({ ...wish, number, change: () => scenario, changeFile: () => text });
+  return startTestRack({ ...options, number, change: () => scenario, changeFile: () => text });
 }

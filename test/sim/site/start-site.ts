@@ -15,7 +15,7 @@ import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
 import { type SimRack, startRack } from '../../../simulator/sim-rack.ts';
 import { realTime, shareTime } from '../../../simulator/time/shared-time.ts';
 
-export interface SiteRun {
+export interface CommandRun {
   /** `null` if a signal ended the process. */
   readonly exitCode: number | null;
   readonly signal: string | null;
@@ -25,29 +25,29 @@ export interface SiteRun {
   readonly err: string;
 }
 
-export interface Site {
+export interface TestRack {
   readonly rack: SimRack;
   /** The clock that the rack and every command share. */
   readonly clock: Clock;
   readonly folder: string;
   readonly ports: { readonly dhcp: number; readonly proxyDhcp: number; readonly tftp: number; readonly http: number };
   /** Runs `up` against this rack in a child process, with JSON events. */
-  up(flags?: readonly string[], more?: RunWishes): Promise<SiteRun>;
+  up(flags?: readonly string[], more?: RunOptions): Promise<CommandRun>;
   /** Runs any command in the same way, with `-o json` appended. */
-  run(argv: readonly string[], more?: RunWishes): Promise<SiteRun>;
+  run(argv: readonly string[], more?: RunOptions): Promise<CommandRun>;
   file(name: string): Promise<{ text: string; mode: number }>;
   journal(): Promise<readonly { record: { type: string; step?: string } }[]>;
   changeFile(change: (rackFile: string) => string): Promise<void>;
   close(): Promise<void>;
 }
 
-interface RunWishes {
+interface RunOptions {
   /** Sends SIGKILL after the process has written this many journal records. */
   readonly killAfter?: number;
   /** Simulates a full disk after the process has written this many journal records. */
   readonly fullAfter?: number;
   /** Counts only records whose type and step were not in the journal before. */
-  readonly countsNews?: true;
+  readonly countsOnlyNewRecords?: true;
   /** `interrupt` sends SIGINT, or SIGTERM if given; `kill` sends SIGKILL. */
   readonly onEvent?: (event: StampedEvent, interrupt: (signal?: 'SIGTERM') => void, kill: () => void) => void;
   /** The command's clock jumps by `hours` after this many journal records. */
@@ -73,7 +73,7 @@ export const bmcLogin = { user: 'operator', password: 'not the factory’s' };
  * Starts a simulated rack and powers it on, creates a folder with its rack file, and returns a handle for running
  * commands against it.
  */
-export async function startSite(options: {
+export async function startTestRack(options: {
   /**
    * Must be unique among racks that run at the same time, across all test files:
    * - 1 to 45 and 200: kill-anywhere
@@ -119,7 +119,7 @@ export async function startSite(options: {
   readonly withBmc?: true;
   /** The command that starts the CLI instead of this Node, for example on another host of the rack's network. */
   readonly launch?: readonly string[];
-}): Promise<Site> {
+}): Promise<TestRack> {
   const { number, speed, change = (same: RackScenario) => same, changeFile = (same: string) => same } = options;
   const [launcher = process.execPath, ...launching] =
     options.launch ?? (options.isRealTime ? [] : [process.execPath, ...shortLived]);
@@ -159,15 +159,15 @@ export async function startSite(options: {
   });
   if (bmc === undefined) rack.powerOn();
 
-  const site: Site = {
+  const testRack: TestRack = {
     rack,
     clock: time.clock,
     folder,
     ports,
-    up: (flags = ['--yes', '--confirm', 'demo'], more = {}) => site.run(['up', 'rack.yaml', ...flags], more),
-    async run(argv, { killAfter, fullAfter, countsNews, leaps = [], onEvent, isPlain } = {}) {
+    up: (flags = ['--yes', '--confirm', 'demo'], more = {}) => testRack.run(['up', 'rack.yaml', ...flags], more),
+    async run(argv, { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain } = {}) {
       const kill = killAfter === undefined ? [] : ['--kill-after', String(killAfter)];
-      if (countsNews) kill.push('--news-only');
+      if (countsOnlyNewRecords) kill.push('--news-only');
       if (fullAfter !== undefined) kill.push('--full-after', String(fullAfter));
       const leap = leaps.map(({ after, hours }) => `--leap=${after}:${hours}`);
       const more = isPlain ? [] : ['-o', 'json'];
@@ -219,7 +219,7 @@ export async function startSite(options: {
       await rm(folder, { recursive: true, force: true });
     },
   };
-  return site;
+  return testRack;
 }
 
 /** Moves the demo's addresses into this rack's own loopback subnet. */

@@ -1,8 +1,8 @@
 import { parse, stringify } from 'yaml';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from './expect-exit.ts';
-import type { Site } from './start-site.ts';
-import { visitSite } from './visit-site.ts';
+import type { TestRack } from './start-site.ts';
+import { withTestRack } from './visit-site.ts';
 
 interface RackText {
   machines: { name: string; address: string }[];
@@ -10,12 +10,12 @@ interface RackText {
 
 /**
  * Runs a test against an installed cluster with spare control planes (one by default) that are powered off.
- * `putSpareInto` assigns the next spare to a rack file entry, powers it on, and returns its name in the simulated rack.
+ * `assignSpare` assigns the next spare to a rack file entry, powers it on, and returns its name in the simulated rack.
  */
-export function visitCluster(
+export function withInstalledCluster(
   number: number,
   { spares = 1, ...size }: RackSize & { readonly spares?: number },
-  visit: (site: Site, putSpareInto: (name: string) => Promise<string>) => Promise<void>,
+  body: (testRack: TestRack, assignSpare: (name: string) => Promise<string>) => Promise<void>,
 ): Promise<void> {
   const all = { ...size, controlPlanes: size.controlPlanes + spares };
   const stored = Array.from({ length: spares }, (_, at) => `cp-${size.controlPlanes + at + 1}`);
@@ -24,23 +24,23 @@ export function visitCluster(
     entries = (parse(resizeRackFile(text, all)) as RackText).machines;
     return resizeRackFile(text, size);
   };
-  return visitSite(
+  return withTestRack(
     number,
     { speed: 60, change: (scenario) => resizeScenario(scenario, all), changeFile },
-    async (site) => {
-      for (const name of stored) await site.rack.machine(name).powerOff();
-      expectExit(await site.up(), 0);
-      await visit(site, async (name) => {
+    async (testRack) => {
+      for (const name of stored) await testRack.rack.machine(name).powerOff();
+      expectExit(await testRack.up(), 0);
+      await body(testRack, async (name) => {
         const taken = stored.shift() ?? 'none is left';
         const spare = entries.find((one) => one.name === taken);
-        await site.changeFile((text) => {
+        await testRack.changeFile((text) => {
           const file = parse(text) as RackText;
           file.machines = file.machines.map((one) =>
             one.name === name ? { ...spare, name, address: one.address } : one,
           );
           return stringify(file);
         });
-        site.rack.machine(taken).powerOn();
+        testRack.rack.machine(taken).powerOn();
         return taken;
       });
     },
@@ -48,8 +48,8 @@ export function visitCluster(
 }
 
 /** The member names of the newest etcd cluster. A learner has a `?` suffix. */
-export function membersAt(site: Site): readonly string[] {
-  const all = site.rack.statistics().etcdMembers;
+export function etcdMemberNames(testRack: TestRack): readonly string[] {
+  const all = testRack.rack.statistics().etcdMembers;
   return all
     .filter(({ clusterId }) => clusterId === all.at(-1)?.clusterId)
     .map(({ hostname, isLearner }) => `${hostname}${isLearner ? '?' : ''}`)

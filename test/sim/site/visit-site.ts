@@ -1,17 +1,23 @@
 import type { MachineFault, RackScenario } from '../../../simulator/scenario.ts';
-import { type Site, startSite } from './start-site.ts';
+import { startTestRack, type TestRack } from './start-site.ts';
 
 const speed = 20;
 
-export type SiteWish = Omit<Parameters<typeof startSite>[0], 'number' | 'speed'> & { readonly speed?: number };
+export type TestRackOptions = Omit<Parameters<typeof startTestRack>[0], 'number' | 'speed'> & {
+  readonly speed?: number;
+};
 
-/** Runs a test against a simulated rack, and always closes the rack. `number` is as for `startSite`. */
-export async function visitSite(number: number, wish: SiteWish, visit: (site: Site) => Promise<void>): Promise<void> {
-  const site = await startSite({ number, speed, ...wish });
+/** Runs a test against a simulated rack, and always closes the rack. `number` is as for `startTestRack`. */
+export async function withTestRack(
+  number: number,
+  options: TestRackOptions,
+  body: (testRack: TestRack) => Promise<void>,
+): Promise<void> {
+  const testRack = await startTestRack({ number, speed, ...options });
   try {
-    await visit(site);
+    await body(testRack);
   } finally {
-    await site.close();
+    await testRack.close();
   }
 }
 
@@ -26,8 +32,8 @@ export const withMachine =
 export const withFault = (name: string, fault: MachineFault) => withMachine(name, { faults: [fault] });
 
 /** The number of times that a disk of the machine was wiped. */
-export const wipesOf = (site: Site, name: string) =>
-  [...(site.rack.statistics().machines.get(name)?.wipes.values() ?? [])].reduce((sum, count) => sum + count, 0);
+export const wipesOf = (testRack: TestRack, name: string) =>
+  [...(testRack.rack.statistics().machines.get(name)?.wipes.values() ?? [])].reduce((sum, count) => sum + count, 0);
 
-export const allWipes = (site: Site) =>
-  [...site.rack.statistics().machines.keys()].reduce((sum, name) => sum + wipesOf(site, name), 0);
+export const allWipes = (testRack: TestRack) =>
+  [...testRack.rack.statistics().machines.keys()].reduce((sum, name) => sum + wipesOf(testRack, name), 0);

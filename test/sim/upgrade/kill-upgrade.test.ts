@@ -3,8 +3,8 @@ import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
 import { isExhaustive, killPoints, sampleOne } from '../site/sampling.ts';
-import type { Site, SiteRun } from '../site/start-site.ts';
-import { visitSite } from '../site/visit-site.ts';
+import type { CommandRun, TestRack } from '../site/start-site.ts';
+import { withTestRack } from '../site/visit-site.ts';
 
 /**
  * Upgrades three control planes and three workers from each supported Talos version to the next. With
@@ -23,8 +23,8 @@ const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', ...(isExhaustive ? ['node-2', '
 /** An operator has cordoned this node for an unrelated reason. */
 const theirs = 'node-1';
 
-async function withKube<T>(site: Site, use: (kube: ReturnType<typeof connectKube>) => Promise<T>): Promise<T> {
-  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+async function withKube<T>(testRack: TestRack, use: (kube: ReturnType<typeof connectKube>) => Promise<T>): Promise<T> {
+  const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
   try {
     return await use(kube);
   } finally {
@@ -32,15 +32,15 @@ async function withKube<T>(site: Site, use: (kube: ReturnType<typeof connectKube
   }
 }
 
-async function endState(site: Site) {
-  const { machines, etcdMembers } = site.rack.statistics();
-  const nodes = await withKube(site, (kube) => kube.list('v1', 'Node'));
+async function endState(testRack: TestRack) {
+  const { machines, etcdMembers } = testRack.rack.statistics();
+  const nodes = await withKube(testRack, (kube) => kube.list('v1', 'Node'));
   return {
     upgrades: Object.fromEntries(names.map((name) => [name, machines.get(name)?.upgrades])),
     members: etcdMembers.map(({ hostname, isLearner }) => `${hostname}${isLearner ? '?' : ''}`).toSorted(),
     marked: nodes.filter(({ metadata }) => JSON.stringify(metadata.annotations ?? {}).includes('rackwright.dev/'))
       .length,
-    settled: (await site.journal())
+    settled: (await testRack.journal())
       .flatMap(({ record: { type, step = '' } }) =>
         type === 'step.confirmed' && step.startsWith('settle/') ? [step] : [],
       )
@@ -53,9 +53,10 @@ async function endState(site: Site) {
  * The journal has no record between the install of the new version and the reboot, which is where a second install
  * would do the most harm.
  */
-function whenWritten(site: Site, tell: () => void): void {
+function whenWritten(testRack: TestRack, tell: () => void): void {
   for (const name of names)
-    for (const { install } of site.rack.machine(name).disks) if (install !== undefined) install.boot.onWritten = tell;
+    for (const { install } of testRack.rack.machine(name).disks)
+      if (install !== undefined) install.boot.onWritten = tell;
 }
 
 /** One upgrade takes dozens of runs of the command, or more than a hundred with a kill after every record. */
@@ -73,20 +74,20 @@ describe('rackwright upgrade, killed after journal records and after each instal
         change: (scenario: Parameters<typeof resizeScenario>[0]) => resizeScenario(scenario, size),
         changeFile: (text: string) => resizeRackFile(text, size),
       };
-      await visitSite(number, wish, async (site) => {
-        expectExit(await site.up(), 0);
-        await withKube(site, (kube) =>
+      await withTestRack(number, wish, async (testRack) => {
+        expectExit(await testRack.up(), 0);
+        await withKube(testRack, (kube) =>
           kube.change({ apiVersion: 'v1', kind: 'Node', metadata: { name: theirs }, spec: { unschedulable: true } }),
         );
-        await site.changeFile((text) => text.replace(from, to));
+        await testRack.changeFile((text) => text.replace(from, to));
         let killNow = () => undefined as unknown;
-        whenWritten(site, () => killNow());
+        whenWritten(testRack, () => killNow());
         let kills = 0;
-        let last: SiteRun;
+        let last: CommandRun;
         do {
-          last = await site.run(['upgrade', 'rack.yaml', '--yes'], {
+          last = await testRack.run(['upgrade', 'rack.yaml', '--yes'], {
             killAfter: kills === 0 ? first : every,
-            countsNews: true,
+            countsOnlyNewRecords: true,
             onEvent: (_event, _interrupt, kill) => {
               killNow = kill;
             },
@@ -95,7 +96,7 @@ describe('rackwright upgrade, killed after journal records and after each instal
         expectExit(last, 0);
         // Each machine has a pre-pull, cordon, upgrade and uncordon step, with a record before and after each.
         expect(kills).toBeGreaterThan(names.length + (isExhaustive ? names.length * 8 : 3));
-        expect(await endState(site)).toEqual({
+        expect(await endState(testRack)).toEqual({
           upgrades: Object.fromEntries(names.map((name) => [name, [to]])),
           members: ['cp-1', 'cp-2', 'cp-3'],
           marked: 0,

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import { connectKube, type KubeClient } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import type { Site } from '../site/start-site.ts';
-import { visitSite } from '../site/visit-site.ts';
+import type { TestRack } from '../site/start-site.ts';
+import { withTestRack } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'kubernetes', '--yes'];
 
 /** The start and end events of the steps that changed a Kubernetes component on a machine, in order. */
-const changes = async (site: Site) =>
-  (await site.journal()).flatMap(({ record: { type, step = '' } }) =>
+const changes = async (testRack: TestRack) =>
+  (await testRack.journal()).flatMap(({ record: { type, step = '' } }) =>
     /^step\.(started|confirmed)$/.test(type) && /^kube.*\//.test(step) ? [step] : [],
   );
 
@@ -22,24 +22,24 @@ async function releases(kube: KubeClient): Promise<readonly string[]> {
 }
 
 it('upgrades Kubernetes to the next minor one component and one machine at a time, even if the command is killed', () =>
-  visitSite(
+  withTestRack(
     89,
     { speed: 60, change: (rack) => resizeScenario(rack, size), changeFile: (text) => resizeRackFile(text, size) },
-    async (site) => {
-      expectExit(await site.up(), 0);
-      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+    async (testRack) => {
+      expectExit(await testRack.up(), 0);
+      const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       const dns = {
         ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'coredns', namespace: 'kube-system' } },
         spec: { replicas: 2, template: { spec: { containers: [{ name: 'coredns', image: 'coredns:old' }] } } },
       };
       await kube.applyFor('talos', dns, {});
-      await site.changeFile((text) => text.replace('v1.34.1', 'v1.35.0'));
+      await testRack.changeFile((text) => text.replace('v1.34.1', 'v1.35.0'));
 
       // It was about to apply the new image to the second machine.
-      expect((await site.run(upgrade, { killAfter: 24 })).signal).toBe('SIGKILL');
-      expect((await site.journal()).at(-1)?.record.type).toBe('config.sent');
-      expectExit(await site.run(upgrade), 0);
-      const steps = await changes(site);
+      expect((await testRack.run(upgrade, { killAfter: 24 })).signal).toBe('SIGKILL');
+      expect((await testRack.journal()).at(-1)?.record.type).toBe('config.sent');
+      expectExit(await testRack.run(upgrade), 0);
+      const steps = await changes(testRack);
       const controlPlanes = [...new Set(steps.map((step) => step.split('/')[1]!))].slice(0, 3);
       expect(controlPlanes.toSorted()).toEqual(['cp-1', 'cp-2', 'cp-3']);
       const each = (part: string, machines = controlPlanes) =>
@@ -56,7 +56,7 @@ it('upgrades Kubernetes to the next minor one component and one machine at a tim
       await kube.close();
       expect(JSON.stringify(live?.['spec'])).not.toContain('coredns:old');
       // Checks the live state rather than the journal, and that a later `up` recognizes it.
-      expect((await site.run(['diff', 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
-      expectExit(await site.up(['--dry-run']), 0);
+      expect((await testRack.run(['diff', 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
+      expectExit(await testRack.up(['--dry-run']), 0);
     },
   ));

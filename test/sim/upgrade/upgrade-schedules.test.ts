@@ -7,8 +7,8 @@ import type { MachineFault } from '../../../simulator/scenario.ts';
 import { describeRun, expectExit, faultsOf } from '../site/expect-exit.ts';
 import { isExhaustive, sampleOne } from '../site/sampling.ts';
 import { secondComputerWithKeys } from '../site/second-computer.ts';
-import type { Site, SiteRun } from '../site/start-site.ts';
-import { visitSite } from '../site/visit-site.ts';
+import type { CommandRun, TestRack } from '../site/start-site.ts';
+import { withTestRack } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 const names = ['cp-1', 'cp-2', 'cp-3', 'node-1'] as const;
@@ -74,25 +74,30 @@ const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
 const patience = minutes(4);
 
 /** Runs the command once, and presses Ctrl-C when it stops making progress. */
-async function runOnce(site: Site, argv: readonly string[], { staleAddress, leap }: Schedule, killAfter?: number) {
+async function runOnce(
+  testRack: TestRack,
+  argv: readonly string[],
+  { staleAddress, leap }: Schedule,
+  killAfter?: number,
+) {
   const over = new AbortController();
   let interrupt = () => undefined as unknown;
-  let heard = site.clock.monotonic();
+  let heard = testRack.clock.monotonic();
   const watching = (async () => {
     while (!over.signal.aborted) {
-      await site.clock.sleep(seconds(10), over.signal);
-      if (site.clock.monotonic() - heard > patience) interrupt();
+      await testRack.clock.sleep(seconds(10), over.signal);
+      if (testRack.clock.monotonic() - heard > patience) interrupt();
     }
   })();
-  const run = await site.run(['upgrade', ...argv, '--yes'], {
+  const run = await testRack.run(['upgrade', ...argv, '--yes'], {
     ...(killAfter === undefined ? {} : { killAfter }),
     ...(leap === undefined ? {} : { leaps: [leap] }),
     onEvent: (event, leave) => {
       interrupt = leave;
-      if (event.type === 'step.done' || event.type === 'step.started') heard = site.clock.monotonic();
+      if (event.type === 'step.done' || event.type === 'step.started') heard = testRack.clock.monotonic();
       if (event.type !== 'step.started' || event.step !== `upgrade/${staleAddress}`) return;
-      void site.rack.setKubernetes('down');
-      void site.clock.sleep(minutes(1)).then(() => site.rack.setKubernetes('up'));
+      void testRack.rack.setKubernetes('down');
+      void testRack.clock.sleep(minutes(1)).then(() => testRack.rack.setKubernetes('up'));
     },
   });
   over.abort();
@@ -100,8 +105,8 @@ async function runOnce(site: Site, argv: readonly string[], { staleAddress, leap
   return run;
 }
 
-async function keepPodOn(site: Site, node: string): Promise<void> {
-  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+async function keepPodOn(testRack: TestRack, node: string): Promise<void> {
+  const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
   const metadata = { name: 'ledger', namespace: 'default', labels: { app: 'ledger' } };
   await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: node } });
   await kube.apply({
@@ -123,33 +128,33 @@ async function live(schedule: Schedule, number: number): Promise<Readonly<Record
     changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   };
   const written: Record<string, number> = {};
-  await visitSite(number, wish, async (site) => {
-    expectExit(await site.up(), 0);
-    await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
-    if (stuckOn !== undefined) await keepPodOn(site, stuckOn);
-    const second = isTwo ? runOnce(site, await secondComputerWithKeys(site), schedule) : undefined;
-    const runs = [await runOnce(site, ['rack.yaml'], schedule, kills[0])];
+  await withTestRack(number, wish, async (testRack) => {
+    expectExit(await testRack.up(), 0);
+    await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+    if (stuckOn !== undefined) await keepPodOn(testRack, stuckOn);
+    const second = isTwo ? runOnce(testRack, await secondComputerWithKeys(testRack), schedule) : undefined;
+    const runs = [await runOnce(testRack, ['rack.yaml'], schedule, kills[0])];
     if (second !== undefined) runs.push(await second);
     // The operator attends only to unreachable machines.
     for (const { machine: name, fault: one } of faults) {
       if (one.kind !== 'shutdown-hangs') continue;
-      const hanging = site.rack.machine(name);
+      const hanging = testRack.rack.machine(name);
       await hanging.powerOff();
       hanging.powerOn();
     }
     // The operator repeats the command whatever its result. The last run has a correct clock, because a wrong one may
     // have stopped a run.
-    for (const killAfter of kills.slice(1)) runs.push(await runOnce(site, ['rack.yaml'], schedule, killAfter));
-    runs.push(await runOnce(site, ['rack.yaml'], { ...schedule, leap: undefined }));
-    await check(site, schedule, runs);
-    for (const [name, { upgrades }] of site.rack.statistics().machines) written[name] = upgrades.length;
+    for (const killAfter of kills.slice(1)) runs.push(await runOnce(testRack, ['rack.yaml'], schedule, killAfter));
+    runs.push(await runOnce(testRack, ['rack.yaml'], { ...schedule, leap: undefined }));
+    await check(testRack, schedule, runs);
+    for (const [name, { upgrades }] of testRack.rack.statistics().machines) written[name] = upgrades.length;
   });
   return written;
 }
 
 /** Asserts the invariants that hold for every outcome. */
-async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly SiteRun[]): Promise<void> {
-  const { machines, departures } = site.rack.statistics();
+async function check(testRack: TestRack, { faults, stuckOn }: Schedule, runs: readonly CommandRun[]): Promise<void> {
+  const { machines, departures } = testRack.rack.statistics();
   const story = runs.map(describeRun).join('\n');
   for (const { hostname, othersDown } of departures) expect([hostname, ...othersDown], story).toEqual([hostname]);
   for (const name of names) expect(machines.get(name)?.upgrades.length, `${name}: ${story}`).toBeLessThanOrEqual(1);
@@ -161,9 +166,9 @@ async function check(site: Site, { faults, stuckOn }: Schedule, runs: readonly S
     expect(run.err, story).toBe('');
     if (isDoomed) expect(run.exitCode, story).not.toBe(0);
   }
-  const kube = connectKube((await site.file('demo.kubeconfig')).text);
+  const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
   // The power-cycled machine may have held the VIP.
-  while (!(await kube.readyz().catch(() => false))) await site.clock.sleep(seconds(5));
+  while (!(await kube.readyz().catch(() => false))) await testRack.clock.sleep(seconds(5));
   const cordoned = (await kube.list('v1', 'Node')).filter(isCordoned).map(({ metadata }) => metadata.name);
   await kube.close();
   // Only machines that did not come back stay cordoned.

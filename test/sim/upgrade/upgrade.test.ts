@@ -8,7 +8,7 @@ import type { RackScenario } from '../../../simulator/scenario.ts';
 import { linstorAnswer } from '../../recorded/recorded-storage.ts';
 import { expectExit } from '../site/expect-exit.ts';
 import { secondComputerWithKeys } from '../site/second-computer.ts';
-import { type Site, type SiteRun, startSite } from '../site/start-site.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
 import { withFault } from '../site/visit-site.ts';
 
 let number = 45;
@@ -16,25 +16,25 @@ let number = 45;
 /** An installed rack whose rack file now specifies a newer Talos. */
 async function at(
   size: RackSize,
-  visit: (site: Site) => Promise<void>,
+  visit: (testRack: TestRack) => Promise<void>,
   more: (scenario: RackScenario) => RackScenario = (same) => same,
 ) {
-  const site = await startSite({
+  const testRack = await startTestRack({
     number: ++number,
     speed: 20,
     change: (scenario) => more(resizeScenario(scenario, size)),
     changeFile: (text) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   });
   try {
-    expectExit(await site.up(), 0);
-    await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
-    await visit(site);
+    expectExit(await testRack.up(), 0);
+    await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+    await visit(testRack);
   } finally {
-    await site.close();
+    await testRack.close();
   }
 }
 
-const upgraded = ({ events }: SiteRun) =>
+const upgraded = ({ events }: CommandRun) =>
   events.flatMap((event) =>
     event.type === 'step.done' && event.step.startsWith('upgrade/') && !event.alreadyDone ? [event.machine] : [],
   );
@@ -43,18 +43,18 @@ const isDown = ({ type, ...event }: StampedEvent) =>
 
 describe('rackwright upgrade', () => {
   it.concurrent('upgrades one machine at a time, and waits for each before starting the next', () =>
-    at({ controlPlanes: 3, workers: 1 }, async (site) => {
-      expectExit(await site.up(), 3, 'installer/settings-changed');
+    at({ controlPlanes: 3, workers: 1 }, async (testRack) => {
+      expectExit(await testRack.up(), 3, 'installer/settings-changed');
       const against = (gate: string) => ['upgrade', 'rack.yaml', '--dry-run', '--override', `${gate}=a node is scrap`];
-      expectExit(await site.run(against('etcd-majority')), 4, 'core/gate-not-overridden');
-      const shown = await site.run(against('neighbours'));
+      expectExit(await testRack.run(against('etcd-majority')), 4, 'core/gate-not-overridden');
+      const shown = await testRack.run(against('neighbours'));
       expectExit(shown, 2);
       const plan = shown.events.find((event) => event.type === 'plan.proposed')?.plan;
       expect(plan?.machines[0]?.changes).toEqual([
         { document: 'system', path: 'Talos', before: 'v1.13.8', after: 'v1.13.9' },
       ]);
 
-      const run = await site.run(['upgrade', 'rack.yaml', '--yes']);
+      const run = await testRack.run(['upgrade', 'rack.yaml', '--yes']);
       expectExit(run, 0);
       expect(upgraded(run).toSorted()).toEqual(['cp-1', 'cp-2', 'cp-3', 'node-1']);
       expect(upgraded(run).at(-1)).toBe('node-1');
@@ -65,25 +65,25 @@ describe('rackwright upgrade', () => {
       });
       expect(steps).toEqual(['down', 'back', 'down', 'back', 'down', 'back', 'down', 'back']);
 
-      const checked = await site.run(['check', 'upgrade', 'rack.yaml', '-o', 'json'], { isPlain: true });
+      const checked = await testRack.run(['check', 'upgrade', 'rack.yaml', '-o', 'json'], { isPlain: true });
       const { items } = JSON.parse(checked.out) as { items: { gate: string; status: string; machines: string[] }[] };
       expect([checked.exitCode, items.filter(({ status }) => status !== 'pass')]).toEqual([0, []]);
       expect(items.find(({ gate }) => gate === 'etcd-majority')?.machines).toEqual(['cp-1', 'cp-2', 'cp-3']);
 
       // Checks the live state rather than the journal.
-      expectExit(await site.run(['upgrade', 'rack.yaml', '--dry-run']), 0);
-      expectExit(await site.up(), 0);
+      expectExit(await testRack.run(['upgrade', 'rack.yaml', '--dry-run']), 0);
+      expectExit(await testRack.up(), 0);
     }));
 
   it.concurrent('stops at a machine that comes back with the old version, and does not retry it automatically', () =>
     at(
       { controlPlanes: 3, workers: 0 },
-      async (site) => {
-        const run = await site.run(['upgrade', 'rack.yaml', '--yes']);
+      async (testRack) => {
+        const run = await testRack.run(['upgrade', 'rack.yaml', '--yes']);
         expectExit(run, 7, 'agent/fell-back');
-        const boots = () => [...site.rack.statistics().machines.values()].map(({ talosBoots }) => talosBoots);
+        const boots = () => [...testRack.rack.statistics().machines.values()].map(({ talosBoots }) => talosBoots);
         const before = boots();
-        expectExit(await site.run(['upgrade', 'rack.yaml', '--yes']), 7, 'agent/fell-back');
+        expectExit(await testRack.run(['upgrade', 'rack.yaml', '--yes']), 7, 'agent/fell-back');
         expect(boots()).toEqual(before);
       },
       (scenario) =>
@@ -96,32 +96,33 @@ describe('rackwright upgrade', () => {
   it.concurrent('does not retry it from another computer either, even if the first run was killed before the rollback', () =>
     at(
       { controlPlanes: 1, workers: 1 },
-      async (site) => {
-        const second = await secondComputerWithKeys(site);
-        const upgrades = () => site.rack.statistics().machines.get('node-1')?.upgrades.length;
+      async (testRack) => {
+        const second = await secondComputerWithKeys(testRack);
+        const upgrades = () => testRack.rack.statistics().machines.get('node-1')?.upgrades.length;
         const wishes = ['--machine', 'node-1', '--yes'];
-        const first = await site.run(['upgrade', 'rack.yaml', ...wishes], {
+        const first = await testRack.run(['upgrade', 'rack.yaml', ...wishes], {
           onEvent: ({ type }, _interrupt, kill) => (type === 'step.waiting' && upgrades() === 1 ? kill() : undefined),
         });
         expectExit(first, 'SIGKILL');
-        await site.clock.sleep(minutes(2));
-        expectExit(await site.run(['upgrade', ...second, ...wishes]), 7, 'agent/upgrade-failed-elsewhere');
+        await testRack.clock.sleep(minutes(2));
+        expectExit(await testRack.run(['upgrade', ...second, ...wishes]), 7, 'agent/upgrade-failed-elsewhere');
         expect(upgrades()).toBe(1);
       },
       withFault('node-1', { kind: 'upgrade-panics', times: 1 }),
     ));
 
   it.concurrent('resumes after a SIGKILL at any point: each machine boots the new version once, and no node stays cordoned', () =>
-    at({ controlPlanes: 3, workers: 1 }, async (site) => {
-      const boots = () => [...site.rack.statistics().machines.values()].reduce((sum, one) => sum + one.talosBoots, 0);
+    at({ controlPlanes: 3, workers: 1 }, async (testRack) => {
+      const boots = () =>
+        [...testRack.rack.statistics().machines.values()].reduce((sum, one) => sum + one.talosBoots, 0);
       const before = boots();
       for (const killAfter of [3, 5, 4, 7, 6, 9]) {
-        const run = await site.run(['upgrade', 'rack.yaml', '--yes'], { killAfter });
+        const run = await testRack.run(['upgrade', 'rack.yaml', '--yes'], { killAfter });
         if (run.signal !== 'SIGKILL') expectExit(run, 0);
       }
-      expectExit(await site.run(['upgrade', 'rack.yaml', '--yes']), 0);
+      expectExit(await testRack.run(['upgrade', 'rack.yaml', '--yes']), 0);
       expect(boots() - before).toBe(4);
-      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+      const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       const nodes = await kube.list('v1', 'Node');
       await kube.close();
       expect(
@@ -130,8 +131,8 @@ describe('rackwright upgrade', () => {
     }));
 
   it.concurrent('waits for a PodDisruptionBudget, and uncordons the node when interrupted', () =>
-    at({ controlPlanes: 1, workers: 1 }, async (site) => {
-      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+    at({ controlPlanes: 1, workers: 1 }, async (testRack) => {
+      const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       const [name, namespace] = ['orders', 'default'];
       const labels = { app: name };
       await kube.apply({
@@ -144,7 +145,7 @@ describe('rackwright upgrade', () => {
         ...{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name, namespace } },
         spec: { minAvailable: 1, selector: { matchLabels: labels } },
       });
-      const run = await site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
+      const run = await testRack.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
         onEvent: (event, interrupt) => {
           if (event.type === 'step.waiting' && /PodDisruptionBudget/.test(event.reason)) interrupt();
         },
@@ -157,11 +158,11 @@ describe('rackwright upgrade', () => {
     }));
 
   it.concurrent('keeps a machine up while the replicas of its volume are disconnected, and finishes only when all volumes are healthy', () =>
-    at({ controlPlanes: 1, workers: 1 }, async (site) => {
-      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+    at({ controlPlanes: 1, workers: 1 }, async (testRack) => {
+      const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       const metadata = { name: 'linstor-controller', namespace: 'default' };
       const says = (path: string) => JSON.stringify(linstorAnswer(path)).replaceAll('"n1"', '"node-1"');
-      await site.changeFile((text) => {
+      await testRack.changeFile((text) => {
         const file = parse(text) as { machines: object[] };
         return stringify({
           ...file,
@@ -182,7 +183,7 @@ describe('rackwright upgrade', () => {
       await linstorShows('view-resources-disconnected');
       let wasHeld = false;
       const upgrade = () =>
-        site.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
+        testRack.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
           onEvent: (event, interrupt) => {
             if (event.type !== 'step.waiting') return;
             if (event.reason.startsWith('vol2: ')) interrupt();
@@ -198,7 +199,7 @@ describe('rackwright upgrade', () => {
       await linstorShows('view-resources-2-plus-tiebreaker');
       await kube.close();
       expectExit(await upgrade(), 0);
-      const back = await site.run(['rollback', 'node-1', 'rack.yaml', '--yes']);
+      const back = await testRack.run(['rollback', 'node-1', 'rack.yaml', '--yes']);
       expectExit(back, 0);
       expect(back.events).toContainEqual(expect.objectContaining({ type: 'step.done', step: 'volumes-whole/node-1' }));
     }));

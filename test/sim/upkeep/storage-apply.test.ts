@@ -5,7 +5,7 @@ import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
 import { startLinstor } from '../../../simulator/linstor/start-linstor.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../site/expect-exit.ts';
-import { visitSite } from '../site/visit-site.ts';
+import { withTestRack } from '../site/visit-site.ts';
 
 const size = { controlPlanes: 1, workers: 2 };
 const storage: Readonly<Record<string, readonly object[]>> = {
@@ -21,19 +21,19 @@ function withStorage(text: string, disks = storage): string {
 }
 
 it.concurrent('storage apply creates a pool on exactly the data disks, once across kills, and wipes a used disk only when confirmed by name', () =>
-  visitSite(
+  withTestRack(
     237,
     {
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => withStorage(resizeRackFile(text, size)),
     },
-    async (site) => {
-      expectExit(await site.up(), 0);
+    async (testRack) => {
+      expectExit(await testRack.up(), 0);
       const apply = ['storage', 'apply', 'rack.yaml'];
-      expectExit(await site.run([...apply, '--yes']), 4, 'agent/no-linstor');
-      await startLinstor((await site.file('demo.kubeconfig')).text);
+      expectExit(await testRack.run([...apply, '--yes']), 4, 'agent/no-linstor');
+      await startLinstor((await testRack.file('demo.kubeconfig')).text);
 
-      const shown = await site.run([...apply, '--dry-run']);
+      const shown = await testRack.run([...apply, '--dry-run']);
       expectExit(shown, 2);
       const plan = shown.events.find((event) => event.type === 'plan.proposed')?.plan;
       expect(plan?.machines).toMatchObject([
@@ -45,45 +45,45 @@ it.concurrent('storage apply creates a pool on exactly the data disks, once acro
       const onOne = [...apply, '--yes', '--machine', 'node-1'];
       // Kill points: after reading the disks, after "started" but before the LINSTOR request, and after the pool
       // exists.
-      for (const killAfter of [2, 2, 3]) expectExit(await site.run(onOne, { killAfter }), 'SIGKILL');
-      const started = (await site.journal()).filter(
+      for (const killAfter of [2, 2, 3]) expectExit(await testRack.run(onOne, { killAfter }), 'SIGKILL');
+      const started = (await testRack.journal()).filter(
         ({ record: { type, step } }) => `${type} ${step}` === 'step.started pool/node-1',
       );
       expect(started).toHaveLength(2);
-      expectExit(await site.run(onOne), 0);
-      expect((await site.run(onOne)).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
-      expectExit(await site.run([...apply, '--yes']), 3, 'agent/disks-not-free');
+      expectExit(await testRack.run(onOne), 0);
+      expect((await testRack.run(onOne)).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
+      expectExit(await testRack.run([...apply, '--yes']), 3, 'agent/disks-not-free');
 
       const wipe = ['storage', 'wipe', 'rack.yaml', '--yes'];
-      const refused = await site.run(wipe);
+      const refused = await testRack.run(wipe);
       expectExit(refused, 3, 'installer/not-approved');
       const [lost, ...others] = refused.events.find((event) => event.type === 'plan.proposed')?.plan.machines ?? [];
       expect([lost?.name, others]).toEqual(['node-2', []]);
       expect(lost?.pool?.[0]?.signatures).toContain('volume group old with data');
       // After "started", but before the node agent is called.
-      expectExit(await site.run([...wipe, '--confirm', 'node-2'], { killAfter: 2 }), 'SIGKILL');
-      expectExit(await site.run([...wipe, '--confirm', 'node-2']), 0);
+      expectExit(await testRack.run([...wipe, '--confirm', 'node-2'], { killAfter: 2 }), 'SIGKILL');
+      expectExit(await testRack.run([...wipe, '--confirm', 'node-2']), 0);
       // With two pools a test volume can be created. It is written and read before the run is done.
-      const last = await site.run([...apply, '--yes']);
+      const last = await testRack.run([...apply, '--yes']);
       expectExit(last, 0);
       const steps = last.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
       expect(steps.slice(-4)).toEqual(['pool/node-2', 'volume/written', 'volume/read', 'volume/removed']);
-      expect((await site.run([...apply, '--yes'])).events.at(-1)).toMatchObject({ outcome: 'No changes' });
+      expect((await testRack.run([...apply, '--yes'])).events.at(-1)).toMatchObject({ outcome: 'No changes' });
 
-      const { disks: inside } = site.rack.machine('node-2');
+      const { disks: inside } = testRack.rack.machine('node-2');
       const dying = inside.find(({ hardware }) => hardware.serial === 'S64GNE0T700221');
       if (dying === undefined) throw new Error('node-2 has lost its disk');
       const other = { name: 'nvme2n1', path: '/dev/nvme2n1', serial: 'S64GNE0T700229', wwid: 'eui.29' };
       inside.push(new SimDisk({ ...dying.hardware, ...other, signatures: [] }));
-      const disks = await site.run(['storage', 'disks', 'rack.yaml', '-o', 'json'], { isPlain: true });
+      const disks = await testRack.run(['storage', 'disks', 'rack.yaml', '-o', 'json'], { isPlain: true });
       const { items } = JSON.parse(disks.out) as { items: readonly object[] };
       expect(items).toContainEqual(
         expect.objectContaining({ machine: 'node-1', what: '/dev/sda', serial: 'A1B2C3D4' }),
       );
       expectExit(disks, 0);
 
-      await site.changeFile((text) => text.replace('S64GNE0T700221', other.serial));
-      const replaced = await site.run([...apply, '--yes']);
+      await testRack.changeFile((text) => text.replace('S64GNE0T700221', other.serial));
+      const replaced = await testRack.run([...apply, '--yes']);
       expectExit(replaced, 0);
       expect([dying.group, inside.at(-1)?.group]).toEqual([undefined, 'linstor_data']);
     },
@@ -95,19 +95,19 @@ const oneEach = Object.fromEntries([1, 2, 3].map((at) => [`node-${at}`, [{ seria
 it.concurrent('node remove evacuates replicas first and only once, refuses if they cannot be placed, and never drops a possibly last replica', ({
   onTestFinished,
 }) =>
-  visitSite(
+  withTestRack(
     248,
     {
       speed: 40,
       change: (scenario) => resizeScenario(scenario, three),
       changeFile: (text) => withStorage(resizeRackFile(text, three), oneEach),
     },
-    async (site) => {
-      expectExit(await site.up(), 0);
-      await startLinstor((await site.file('demo.kubeconfig')).text);
-      expectExit(await site.run(['storage', 'wipe', 'rack.yaml', '--yes', '--confirm', 'node-2']), 0);
-      expectExit(await site.run(['storage', 'apply', 'rack.yaml', '--yes']), 0);
-      const kube = connectKube((await site.file('demo.kubeconfig')).text);
+    async (testRack) => {
+      expectExit(await testRack.up(), 0);
+      await startLinstor((await testRack.file('demo.kubeconfig')).text);
+      expectExit(await testRack.run(['storage', 'wipe', 'rack.yaml', '--yes', '--confirm', 'node-2']), 0);
+      expectExit(await testRack.run(['storage', 'apply', 'rack.yaml', '--yes']), 0);
+      const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       onTestFinished(() => kube.close());
       await kube.apply({
         apiVersion: 'v1',
@@ -122,31 +122,31 @@ it.concurrent('node remove evacuates replicas first and only once, refuses if th
       });
 
       const reset = ['reset', 'node-1', 'rack.yaml', '--yes', '--confirm', 'node-1'];
-      expectExit(await site.run(reset), 3, 'agent/volumes-offline');
+      expectExit(await testRack.run(reset), 3, 'agent/volumes-offline');
 
       const giveUp = ['storage', 'repair', 'rack.yaml', '--yes', '--give-up', 'node-3/data'];
-      expectExit(await site.run(giveUp), 3, 'installer/not-approved');
-      expect((await site.run(['storage', 'repair', 'rack.yaml'])).events.at(-1)).toMatchObject({
+      expectExit(await testRack.run(giveUp), 3, 'installer/not-approved');
+      expect((await testRack.run(['storage', 'repair', 'rack.yaml'])).events.at(-1)).toMatchObject({
         outcome: 'No changes',
       });
 
       const remove = (name: string) => ['node', 'remove', name, 'rack.yaml', '--yes', '--confirm', name];
-      const killed = await site.run(remove('node-1'), {
+      const killed = await testRack.run(remove('node-1'), {
         onEvent(event, _interrupt, kill) {
           if (event.type === 'step.waiting' && event.reason.includes('SyncTarget')) kill();
         },
       });
       expectExit(killed, 'SIGKILL');
-      expectExit(await site.run(remove('node-1')), 0);
+      expectExit(await testRack.run(remove('node-1')), 0);
       expect((await readStorage(kube))?.nodes.map(({ name }) => name)).not.toContain('node-1');
 
-      const refused = await site.run(remove('node-2'));
+      const refused = await testRack.run(remove('node-2'));
       expectExit(refused, 3, 'agent/copies-left');
       expect(refused.events.some(({ type }) => type === 'step.started')).toBe(false);
-      await site.rack.machine('node-2').powerOff();
-      expectExit(await site.run(['recover', '--case', 'worker-dead', '--yes', '--confirm', 'node-2']), 0);
-      expectExit(await site.run(['recover', '--case', 'worker-away', '--yes']), 3, 'agent/storage-not-mended');
-      expectExit(await site.run(remove('node-2')), 3, 'agent/copies-needed');
+      await testRack.rack.machine('node-2').powerOff();
+      expectExit(await testRack.run(['recover', '--case', 'worker-dead', '--yes', '--confirm', 'node-2']), 0);
+      expectExit(await testRack.run(['recover', '--case', 'worker-away', '--yes']), 3, 'agent/storage-not-mended');
+      expectExit(await testRack.run(remove('node-2')), 3, 'agent/copies-needed');
       expect(await holders()).toEqual(['orders node-2', 'orders node-3']);
     },
   ));

@@ -2,7 +2,7 @@ import type { BootTimeline } from '../../../core/boots/boot-timeline.ts';
 import { explainStall } from '../../../core/boots/explain-stall.ts';
 import { renderTimeOfDay } from '../../text/timestamp.ts';
 import type { Page } from '../page.ts';
-import { isUnderWay } from '../rack-facts.ts';
+import { isRunActive } from '../rack-facts.ts';
 
 /** Shows the machines that request a network boot, the last response to each, and why one has stalled. */
 export const bootPage: Page = {
@@ -11,7 +11,7 @@ export const bootPage: Page = {
   about: 'boot requests, their responses, and why a boot has stalled',
   content: (facts, _, now) => {
     const { run } = facts;
-    const isServed = isUnderWay(facts) && run.listening !== undefined;
+    const isServed = isRunActive(facts) && run.listening !== undefined;
     const held = new Map(run.strangers.map(({ mac, reason }) => [mac, reason]));
     const boots = [...run.boots.values()].reverse();
     return {
@@ -32,7 +32,7 @@ export const bootPage: Page = {
             machine ?? { text: 'unknown', tone: 'quiet' as const },
             address ?? '',
             last === undefined ? '' : renderTimeOfDay(last.at),
-            toldOf(timeline),
+            lastBootEvent(timeline),
             { text: stall?.cause ?? held.get(mac) ?? '', tone: 'bad' as const },
           ],
         };
@@ -43,7 +43,7 @@ export const bootPage: Page = {
 };
 
 /** Describes the last boot event, response first, because a narrow terminal truncates the end. */
-function toldOf({ firmware, moments }: BootTimeline): string {
+function lastBootEvent({ firmware, moments }: BootTimeline): string {
   const last = moments.at(-1);
   if (last?.kind === 'unanswered') return `no boot file offered (${firmware})`;
   if (last?.kind === 'offered' || last?.kind === 'proxy-answered') return `boot file offered (${firmware})`;

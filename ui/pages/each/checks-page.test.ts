@@ -3,7 +3,7 @@ import type { Event } from '../../../core/event.ts';
 import type { GateResult } from '../../../core/plan/survey-gates.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
-import { openBrowser } from '../browser.ts';
+import { startNavigation } from '../browser.ts';
 import { pressKey } from '../keys/press-key.ts';
 import { textOf } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
@@ -11,7 +11,7 @@ import { sampleFacts } from '../sample-facts.fixture.ts';
 import { contentAt } from '../visible-rows.ts';
 
 const look = { isUtf8: true, hasColour: false };
-const browser = openBrowser('checks');
+const browser = startNavigation('checks');
 const rowsOf = (facts: RackFacts) => contentAt(browser.place, facts, millis(0), look).rows;
 const firstWords = (facts: RackFacts) => rowsOf(facts).map(({ cells }) => cells.slice(0, 2).map(textOf).join(' '));
 

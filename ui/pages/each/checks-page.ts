@@ -2,10 +2,10 @@ import type { GateResult } from '../../../core/plan/survey-gates.ts';
 import type { StatusLine } from '../../../core/status-line.ts';
 import type { Tone } from '../../run/machine-state.ts';
 import type { FailedCheck, RunView } from '../../run/run-view.ts';
-import { verbOf } from '../../run/verb-of.ts';
-import { askingAgain } from '../keys/asking-again.ts';
+import { subcommandOf } from '../../run/verb-of.ts';
+import { stripApprovals } from '../keys/asking-again.ts';
 import type { Page, PageRow } from '../page.ts';
-import { caveatOf, type RackFacts } from '../rack-facts.ts';
+import { type RackFacts, staleWarning } from '../rack-facts.ts';
 
 /** Every status that a row can have, most severe first. */
 const tones = {
@@ -38,14 +38,14 @@ export const checksPage: Page = {
       spare: ['NEXT'],
       told: 'MESSAGE',
       rows,
-      caveat: caveatOf(checks, gates) ?? (rows.length === 0 ? undefined : lacking(facts)),
+      caveat: staleWarning(checks, gates) ?? (rows.length === 0 ? undefined : missingDataWarning(facts)),
       empty: checks.problem ?? 'Querying machines...',
     };
   },
 };
 
 /** Warns while data is missing, so that a page without failures is not mistaken for a healthy cluster. */
-function lacking({ checks, gates, rackFile }: RackFacts): string | undefined {
+function missingDataWarning({ checks, gates, rackFile }: RackFacts): string | undefined {
   if (rackFile === undefined) return undefined;
   if (checks.value === undefined) return `Cluster status is not available yet: ${checks.problem ?? 'loading...'}`;
   return gates.value === undefined ? `Gate results are not available yet: ${gates.problem ?? 'loading...'}` : undefined;
@@ -75,12 +75,15 @@ const lineOfStatus = ({ severity, part, kind, says, next }: StatusLine, at: numb
 });
 
 /** The commands that run preflight checks. For any other command, such as `apply`, the override goes to `up`. */
-const checking = /^(up|plan install|node add|node replace( \S+)?|recover)$/;
+const preflightCommands = /^(up|plan install|node add|node replace( \S+)?|recover)$/;
 
 function lineOfCheck(failed: FailedCheck, run: RunView, rackFile = ''): Line {
   const { check, machine, says, hint = '', override, isFinal = false } = failed;
   // Keep the original flags, so that a second override is added to the first.
-  const command = (checking.test(verbOf(run.command)) ? askingAgain(run.command) : undefined) ?? ['up', rackFile];
+  const command = (preflightCommands.test(subcommandOf(run.command)) ? stripApprovals(run.command) : undefined) ?? [
+    'up',
+    rackFile,
+  ];
   const which = machine === undefined ? check : `${check}@${machine}`;
   return {
     id: `check/${which}`,
@@ -91,12 +94,12 @@ function lineOfCheck(failed: FailedCheck, run: RunView, rackFile = ''): Line {
   };
 }
 
-const whom = (machines: readonly string[]): string =>
+const formatMachines = (machines: readonly string[]): string =>
   machines.length > 3 ? `${machines.length} machines` : machines.join(', ');
 
 const lineOfGate = ({ gate, title, status, machines, says, hint, isFinal }: GateResult, rackFile = ''): Line => ({
   id: `gate/${gate}/${machines[0] ?? ''}`,
   verdict: status,
-  cells: [gate, says === undefined ? title : `${says} (${whom(machines)})`, hint ?? ''],
+  cells: [gate, says === undefined ? title : `${says} (${formatMachines(machines)})`, hint ?? ''],
   ...(isFinal || status === 'pass' ? {} : { override: ['upgrade', rackFile, '--override', `${gate}=`] }),
 });

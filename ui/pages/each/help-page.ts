@@ -1,7 +1,7 @@
 import { actions, isOffered } from '../keys/actions.ts';
 import type { Page, PageRow } from '../page.ts';
 
-const everywhere: readonly (readonly [key: string, does: string])[] = [
+const globalKeys: readonly (readonly [key: string, does: string])[] = [
   ['enter', 'open the selected row, or run its suggested command'],
   ['d', 'describe the selected machine'],
   ['esc', 'clear the filter, clear marks, or go back'],
@@ -22,7 +22,7 @@ export const helpPage: Page = {
   about: 'key bindings',
   content: (facts, { helpFor: page = 'machines' }) => {
     const here = actions.filter((action) => action.on.includes(page) && isOffered(action, facts));
-    const keys = [...here.map(({ key, title }) => [key, title] as const), ...everywhere];
+    const keys = [...here.map(({ key, title }) => [key, title] as const), ...globalKeys];
     return {
       heads: ['KEY', `ACTION (${page.toUpperCase()} PAGE)`],
       rows: keys.map(([key, does]): PageRow => ({ id: key, cells: [key, does] })),

@@ -1,5 +1,5 @@
 import type { Page, PageContent } from '../page.ts';
-import { caveatOf } from '../rack-facts.ts';
+import { staleWarning } from '../rack-facts.ts';
 
 const listedPage = (
   head: Pick<Page, 'about'> & { readonly name: 'storage' | 'platform' | 'journal'; readonly key: string },
@@ -14,7 +14,7 @@ const listedPage = (
       cells: isTrouble === true ? cells.map((text) => ({ text, tone: 'bad' as const })) : cells,
     }));
     if (value === undefined) return { rows, empty: problem ?? 'Loading...' };
-    return { ...columns, heads: value.heads, rows, empty, caveat: caveatOf(facts[head.name]) };
+    return { ...columns, heads: value.heads, rows, empty, caveat: staleWarning(facts[head.name]) };
   },
 });
 

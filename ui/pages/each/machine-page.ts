@@ -4,7 +4,7 @@ import { describeMachine } from '../../answers/describe-machine.ts';
 import { isActive, type StepView } from '../../run/run-view.ts';
 import { renderTimeOfDay } from '../../text/timestamp.ts';
 import { type Page, type PageRow, textOf } from '../page.ts';
-import { caveatOf, isUnderWay, type Listed, type RackFacts, type Reading } from '../rack-facts.ts';
+import { isRunActive, type Listed, type RackFacts, type Reading, staleWarning } from '../rack-facts.ts';
 import { checkRows } from './checks-page.ts';
 import { renderSpan } from './run-page.ts';
 
@@ -22,7 +22,7 @@ export const machinePage: Page = {
     const name = report?.name ?? machine;
     const steps = run.steps.filter((step) => step.machine === name);
     const sections = {
-      'Steps of the last run': steps.map((step) => stepLine(step, isUnderWay(facts), now)),
+      'Steps of the last run': steps.map((step) => stepLine(step, isRunActive(facts), now)),
       Checks: checkRows(facts, name).map(({ cells }) => lineOf(cells.map(textOf))),
       Details:
         report === undefined
@@ -47,7 +47,7 @@ export const machinePage: Page = {
         }),
       ),
     );
-    return { rows: rows.slice(1), empty: '', caveat: caveatOf(places, machines, facts.checks, facts.storage) };
+    return { rows: rows.slice(1), empty: '', caveat: staleWarning(places, machines, facts.checks, facts.storage) };
   },
 };
 
@@ -79,7 +79,7 @@ function bootLines(wanted: string, facts: RackFacts, now: Millis): readonly stri
     [...(all?.values() ?? [])].findLast(({ machine, mac }) => machine === wanted || mac === wanted);
   const seen = among(facts.run.boots);
   const moments = (seen ?? among(facts.boots.value))?.moments ?? [];
-  const stall = seen !== undefined && isUnderWay(facts) ? explainStall(seen, now) : undefined;
+  const stall = seen !== undefined && isRunActive(facts) ? explainStall(seen, now) : undefined;
   return [
     ...moments.map(({ at, says }) => `${at.slice(0, 10)} ${renderTimeOfDay(at)}  ${says}`),
     ...(stall === undefined ? [] : [`Boot stalled: ${stall.cause}`, stall.remedy]),

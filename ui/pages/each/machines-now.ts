@@ -1,12 +1,12 @@
 import type { MachineReport } from '../../../core/machines/machine-report.ts';
 import { type MachineState, machineStates, stateOf } from '../../run/machine-state.ts';
-import { onceForEach } from '../../run/once-for-each.ts';
+import { memoizeByObject } from '../../run/once-for-each.ts';
 import { isActive, type MachineView, type StepView } from '../../run/run-view.ts';
 import type { PageRow } from '../page.ts';
 import type { MachinePlace, RackFacts } from '../rack-facts.ts';
 
 /** One machine, merged from the rack file, the run and the machine's own report. */
-export interface MachineNow {
+export interface MachineSummary {
   /** Stable as more data about the machine arrives. */
   readonly id: string;
   /** Name in the rack file. Absent for an unknown machine. */
@@ -22,7 +22,7 @@ export interface MachineNow {
 }
 
 /** Returns the machine that keys pressed on this row act on. */
-export const subjectOf = ({ name, report }: MachineNow): Pick<PageRow, 'machine' | 'stranger'> => {
+export const subjectOf = ({ name, report }: MachineSummary): Pick<PageRow, 'machine' | 'stranger'> => {
   const mac = report?.macs[0];
   if (name !== undefined) return { machine: name };
   return mac === undefined ? {} : { stranger: mac };
@@ -36,7 +36,7 @@ interface Known {
 }
 
 /** Returns the rack file's machines in order, then all other discovered machines. Runs in linear time. */
-export function machinesNow(facts: RackFacts): readonly MachineNow[] {
+export function summarizeMachines(facts: RackFacts): readonly MachineSummary[] {
   const { run, isRackBusy, places, machines } = facts;
   const reports = machines.value ?? [];
   const placeOf = placesByName(places.value ?? []);
@@ -48,19 +48,19 @@ export function machinesNow(facts: RackFacts): readonly MachineNow[] {
   const names = new Set([...(places.value ?? []), ...inRun].map(({ name }) => name));
   const others = reports.filter(({ name }) => name === undefined || !names.has(name));
   return [
-    ...Array.from(names, (name): MachineNow => {
+    ...Array.from(names, (name): MachineSummary => {
       const known = { view: viewOf.get(name), report: reportOf.get(name), steps: stepsOf.get(name) ?? [] };
-      const { report, address, state, does } = nowOf(known, facts);
+      const { report, address, state, does } = summarize(known, facts);
       return { id: name, name, label: name, place: placeOf.get(name), report, address, state, does };
     }),
-    ...others.map((report): MachineNow => {
+    ...others.map((report): MachineSummary => {
       const { name, macs, identity } = report;
       const own = name === undefined ? {} : { name };
       return {
         id: name ?? identity,
         ...own,
         label: name ?? macs[0] ?? identity,
-        ...nowOf({ report, steps: [] }, facts),
+        ...summarize({ report, steps: [] }, facts),
       };
     }),
   ];
@@ -72,10 +72,10 @@ function byName<One extends { readonly name?: string | undefined }>(all: readonl
   return named;
 }
 
-const placesByName = onceForEach(byName<MachinePlace>);
-const reportsByName = onceForEach(byName<MachineReport>);
+const placesByName = memoizeByObject(byName<MachinePlace>);
+const reportsByName = memoizeByObject(byName<MachineReport>);
 
-function nowOf(known: Known, facts: RackFacts) {
+function summarize(known: Known, facts: RackFacts) {
   const { view, report, steps } = known;
   const active = facts.isRackBusy ? steps.find(isActive) : undefined;
   const silence = report === undefined ? facts.machines.problem : report.talos?.unmetConditions[0];
@@ -83,7 +83,7 @@ function nowOf(known: Known, facts: RackFacts) {
   return {
     report,
     address: report?.address ?? view?.address ?? '',
-    state: stateNow(known, active !== undefined, facts),
+    state: currentState(known, active !== undefined, facts),
     does: active?.reason ?? active?.title ?? report?.held ?? locked ?? silence ?? '',
   };
 }
@@ -92,7 +92,7 @@ function nowOf(known: Known, facts: RackFacts) {
  * Returns a machine's state. An active run takes precedence if it has seen the machine; otherwise the machine's own
  * report is used.
  */
-function stateNow({ view, report, steps }: Known, isWorkedOn: boolean, facts: RackFacts): MachineState {
+function currentState({ view, report, steps }: Known, isWorkedOn: boolean, facts: RackFacts): MachineState {
   const { run, isRackBusy, rackFile, machines } = facts;
   if (report?.held !== undefined) return machineStates.held;
   const unseen = machineStates['not seen'];
@@ -100,12 +100,12 @@ function stateNow({ view, report, steps }: Known, isWorkedOn: boolean, facts: Ra
   // Without the rack file the machine cannot be queried, so the last run is the only source.
   if (inRun !== unseen && (isRackBusy || rackFile === undefined)) return inRun;
   if (isWorkedOn) return machineStates.working;
-  if (report !== undefined) return saidState(report);
+  if (report !== undefined) return reportedState(report);
   if (machines.value !== undefined || rackFile === undefined) return unseen;
   return machines.problem === undefined ? { ...unseen, word: 'loading' } : machineStates.unknown;
 }
 
-function saidState({ state, stage = '', talos }: MachineReport): MachineState {
+function reportedState({ state, stage = '', talos }: MachineReport): MachineState {
   if (state === 'silent' || state === 'seen') return { ...machineStates['not seen'], word: state };
   if (state === 'configured') return talos?.ready === false ? machineStates.running : machineStates.ready;
   const states: Readonly<Record<string, MachineState>> = machineStates;

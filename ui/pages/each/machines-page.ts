@@ -1,10 +1,10 @@
 import type { MachineReport } from '../../../core/machines/machine-report.ts';
 import { renderAge, renderMebibytes } from '../../answers/machine-table.ts';
-import { onceForEach } from '../../run/once-for-each.ts';
+import { memoizeByObject } from '../../run/once-for-each.ts';
 import { renderBytes } from '../../text/render-bytes.ts';
 import type { Page, PageRow } from '../page.ts';
-import { caveatOf } from '../rack-facts.ts';
-import { type MachineNow, machinesNow, subjectOf } from './machines-now.ts';
+import { staleWarning } from '../rack-facts.ts';
+import { type MachineSummary, subjectOf, summarizeMachines } from './machines-now.ts';
 
 /** Lists the machines of the rack file and all other discovered machines. */
 export const machinesPage: Page = {
@@ -15,8 +15,8 @@ export const machinesPage: Page = {
     heads: ['  MACHINE', 'STATE', 'ADDRESS', 'ACTIVITY', 'TALOS', 'MEMORY', 'DISKS', 'SEEN', 'PRODUCT'],
     spare: ['PRODUCT', 'SEEN', 'DISKS', 'MEMORY', 'TALOS', 'ADDRESS'],
     told: 'ACTIVITY',
-    caveat: caveatOf(facts.places, facts.machines),
-    rows: machinesNow(facts).map((machine) => rowOf(machine, isUtf8)),
+    caveat: staleWarning(facts.places, facts.machines),
+    rows: summarizeMachines(facts).map((machine) => rowOf(machine, isUtf8)),
     empty:
       facts.places.problem ??
       facts.machines.problem ??
@@ -24,7 +24,7 @@ export const machinesPage: Page = {
   }),
 };
 
-function rowOf(machine: MachineNow, isUtf8: boolean): PageRow {
+function rowOf(machine: MachineSummary, isUtf8: boolean): PageRow {
   const { id, label, address, state, does, report } = machine;
   const now = [`${isUtf8 ? state.glyph : state.ascii} ${label}`, { text: state.word, tone: state.tone }, address, does];
   return { id, cells: now.concat(report === undefined ? unreported : cellsOf(report)), ...subjectOf(machine) };
@@ -32,7 +32,7 @@ function rowOf(machine: MachineNow, isUtf8: boolean): PageRow {
 
 const unreported = ['', '', '', '', ''];
 
-const cellsOf = onceForEach(({ talos, memory, disks, ageSeconds, system }: MachineReport) => [
+const cellsOf = memoizeByObject(({ talos, memory, disks, ageSeconds, system }: MachineReport) => [
   talos?.version ?? '',
   memory === undefined ? '' : renderMebibytes(memory.totalMiB),
   disks === undefined

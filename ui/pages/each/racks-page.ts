@@ -1,19 +1,19 @@
 import type { Page, PageContent, PageRow } from '../page.ts';
-import { caveatOf, type KnownRack, type RackFacts } from '../rack-facts.ts';
-import { type MachineNow, machinesNow, subjectOf } from './machines-now.ts';
+import { type KnownRack, type RackFacts, staleWarning } from '../rack-facts.ts';
+import { type MachineSummary, subjectOf, summarizeMachines } from './machines-now.ts';
 
 /** Shows machines by physical position, then the user's other racks. Without a rack, shows how to create one. */
 export const racksPage: Page = {
   name: 'racks',
   key: '1',
   about: 'machines by rack and unit, and the other racks known to this host',
-  content: (facts, _, __, { isUtf8 }) => (facts.rack === undefined ? choice(facts) : standing(facts, isUtf8)),
+  content: (facts, _, __, { isUtf8 }) => (facts.rack === undefined ? rackPicker(facts) : rackLayout(facts, isUtf8)),
 };
 
 const order = new Intl.Collator('en', { numeric: true });
 
 /** Sorts by rack name, then from top to bottom. Machines without a position come last, in rack file order. */
-function comparePlaces({ place: one }: MachineNow, { place: other }: MachineNow): number {
+function comparePlaces({ place: one }: MachineSummary, { place: other }: MachineSummary): number {
   if (one?.rack !== other?.rack) {
     if (one?.rack === undefined) return 1;
     return other?.rack === undefined ? -1 : order.compare(one.rack, other.rack);
@@ -21,8 +21,8 @@ function comparePlaces({ place: one }: MachineNow, { place: other }: MachineNow)
   return (other?.unit ?? 0) - (one?.unit ?? 0);
 }
 
-function standing(facts: RackFacts, isUtf8: boolean): PageContent {
-  const machines = machinesNow(facts);
+function rackLayout(facts: RackFacts, isUtf8: boolean): PageContent {
+  const machines = summarizeMachines(facts);
   const isPlaced = machines.some(({ place }) => place?.rack !== undefined || place?.unit !== undefined);
   const isCabled = machines.some((machine) => portsOf(machine) !== '');
   const others = (facts.racks.value ?? []).filter(({ name }) => name !== facts.rack);
@@ -35,7 +35,7 @@ function standing(facts: RackFacts, isUtf8: boolean): PageContent {
       'ACTIVITY',
     ],
     told: 'ACTIVITY',
-    caveat: caveatOf(facts.places, facts.machines),
+    caveat: staleWarning(facts.places, facts.machines),
     rows: [
       ...(isPlaced ? machines.toSorted(comparePlaces) : machines).map((machine) =>
         rowOf(machine, { isPlaced, isCabled, isUtf8 }),
@@ -56,11 +56,11 @@ function standing(facts: RackFacts, isUtf8: boolean): PageContent {
   };
 }
 
-const portsOf = ({ report }: MachineNow): string =>
+const portsOf = ({ report }: MachineSummary): string =>
   (report?.switchPorts ?? []).map((one) => `${one.switch} ${one.port}`).join(', ');
 
 function rowOf(
-  machine: MachineNow,
+  machine: MachineSummary,
   { isPlaced, isCabled, isUtf8 }: Readonly<Record<'isPlaced' | 'isCabled' | 'isUtf8', boolean>>,
 ): PageRow {
   const { id, label, state, does, place } = machine;
@@ -82,7 +82,7 @@ const openable = (rack: string) => ({ id: `rack/${rack}`, rack });
 
 const wizardOn = (link: string) => `rackwright wizard --interface ${link}`;
 
-function choice({ racks, interfaces, isReadOnly }: RackFacts): PageContent {
+function rackPicker({ racks, interfaces, isReadOnly }: RackFacts): PageContent {
   const known: readonly KnownRack[] = racks.value ?? [];
   if (racks.value === undefined || known.length > 0 || isReadOnly)
     return {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../../core/event.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { sampleFault, viewAfter } from '../../testing/sample-run.ts';
-import { openBrowser } from '../browser.ts';
+import { startNavigation } from '../browser.ts';
 import { renderPage } from '../frame/render-page.ts';
 import type { KeyPress } from '../keys/key-press.ts';
 import { pressKey } from '../keys/press-key.ts';
@@ -21,7 +21,7 @@ const after = (...events: Event[]): RackFacts => ({
 });
 
 function press(key: KeyPress, facts: RackFacts, cursor = '') {
-  const browser = { ...openBrowser('run'), place: { page: 'run', filter: '', cursor } } as const;
+  const browser = { ...startNavigation('run'), place: { page: 'run', filter: '', cursor } } as const;
   return pressKey(browser, key, { facts, now, look, rowsOnPage: 10 }).browser;
 }
 
@@ -29,7 +29,7 @@ describe('a run that was killed', () => {
   const killed = after({ type: 'step.started', ...step });
 
   it('is not shown as active', () => {
-    const rows = renderPage(openBrowser('run'), killed, { columns: 200, rows: 24 }, now, look);
+    const rows = renderPage(startNavigation('run'), killed, { columns: 200, rows: 24 }, now, look);
     const text = rows.map((row) => row.map((one) => one.text).join('')).join('\n');
     expect(text).toMatch(/up terminated unexpectedly[^]*\? cp-1 +0\/1 +Install Talos +not finished/);
   });

@@ -1,10 +1,10 @@
 import { type Millis, millis, minutes, renderDuration } from '../../../core/values/millis.ts';
 import { machineStates } from '../../run/machine-state.ts';
 import { type Lane, lanesOf } from '../../run/run-lanes.ts';
-import { beginningOf, type RunView, type StepView } from '../../run/run-view.ts';
-import { askingAgain } from '../keys/asking-again.ts';
+import { type RunView, type StepView, stepStartTime } from '../../run/run-view.ts';
+import { stripApprovals } from '../keys/asking-again.ts';
 import type { Cell, Page, PageRow } from '../page.ts';
-import { isUnderWay } from '../rack-facts.ts';
+import { isRunActive } from '../rack-facts.ts';
 
 /** Shows one lane per machine and one for rack-wide steps: the current step, its elapsed time and why it is waiting. */
 export const runPage: Page = {
@@ -13,9 +13,9 @@ export const runPage: Page = {
   about: 'progress of the run per machine, and what each is waiting for',
   content: (facts, _, now, { isUtf8 }) => {
     const { run, isOwnRun = false } = facts;
-    const isOver = !isUnderWay(facts);
+    const isOver = !isRunActive(facts);
     const { listening: __, ...silent } = run;
-    const lanes = isOver ? lanesOf(silent, now).map(leftBehind) : lanesOf(run, now);
+    const lanes = isOver ? lanesOf(silent, now).map(markUnfinished) : lanesOf(run, now);
     // Without estimates, the reason column gets the space.
     const hasEstimates = !isOver && lanes.some(({ left }) => left !== undefined);
     const rows = lanes.map(
@@ -31,20 +31,20 @@ export const runPage: Page = {
       heads: ['  NAME', 'DONE', 'STEP', 'ELAPSED', ...(hasEstimates ? ['LEFT'] : []), 'REASON'],
       told: 'REASON',
       // The run's own TUI has already printed the outcome above.
-      rows: [...(isOver && !isOwnRun ? wayOn(run) : []), ...rows],
+      rows: [...(isOver && !isOwnRun ? resumeRows(run) : []), ...rows],
       empty: run.command === '' ? 'No runs recorded for this rack.' : 'No plan yet.',
     };
   },
 };
 
 /** Marks a step that was active when the run ended: it is no longer awaited, and its result is unknown. */
-function leftBehind({ active, ...lane }: Lane): Lane {
+function markUnfinished({ active, ...lane }: Lane): Lane {
   if (active === undefined) return lane;
   return { ...lane, state: machineStates.unknown, why: `not finished${lane.why === '' ? '' : `: ${lane.why}`}` };
 }
 
 /** Returns the row for resuming: the run's suggested command, or its own command if it was killed. */
-function wayOn({ command, outcome }: RunView): readonly PageRow[] {
+function resumeRows({ command, outcome }: RunView): readonly PageRow[] {
   const next = outcome === undefined ? command : (outcome.next ?? '');
   const fault = outcome?.fault;
   const says = fault === undefined ? next : `${fault.title}. ${fault.remedy}`;
@@ -58,7 +58,7 @@ function wayOn({ command, outcome }: RunView): readonly PageRow[] {
  * rerun.
  */
 function retryOf({ fault }: Lane, { command }: RunView): Pick<PageRow, 'retry'> {
-  const again = fault === undefined ? undefined : askingAgain(command);
+  const again = fault === undefined ? undefined : stripApprovals(command);
   if (fault === undefined || again === undefined) return {};
   const [, step] = /--retry (\S*[^\s.,;])/.exec(fault.remedy) ?? [];
   const words = [...again, ...(step === undefined ? [] : ['--retry', step])];
@@ -82,7 +82,7 @@ function cellsOf(
 
 /** Formats a step's elapsed time and timeout: `2m59s of 30m`. Empty before the step starts. */
 export function renderSpan(step: StepView, now: Millis): string {
-  const [begun, deadline] = [beginningOf(step), step.deadline];
+  const [begun, deadline] = [stepStartTime(step), step.deadline];
   if (begun === undefined) return '';
   const span = renderDuration(millis(now - begun));
   return deadline === undefined ? span : `${span} of ${Math.round((deadline - begun) / minutes(1))}m`;

@@ -2,9 +2,9 @@ import { lengthOf } from '../../text/fit-text.ts';
 import { type PageContent, textOf } from '../page.ts';
 
 /** Columns up to this width hold no sentences and are never truncated. */
-export const shortest = 20;
+export const minColumnWidth = 20;
 /** The width that a sentence needs to be useful. */
-const telling = 40;
+const usefulWidth = 40;
 /** Spacing between columns, and before the first one for the cursor and the mark. */
 export const gap = 2;
 
@@ -30,15 +30,15 @@ export function fitColumns(
   }));
   const fits = (some: Fitted['shown'], most: number) =>
     some.reduce((sum, { width }) => sum + gap + Math.min(most, width), 0) < columns;
-  const spared = (some: Fitted['shown']) =>
+  const dropOptional = (some: Fitted['shown']) =>
     spare
       .map((head) => heads.indexOf(head))
       .filter((column) => column !== sortBy)
-      .reduce((left, next) => (fits(left, telling) ? left : left.filter(({ column }) => column !== next)), some);
-  const below = told === undefined || fits(spared(all), telling) ? undefined : heads.indexOf(told);
-  const kept = spared(all.filter(({ column }) => column !== below));
+      .reduce((left, next) => (fits(left, usefulWidth) ? left : left.filter(({ column }) => column !== next)), some);
+  const below = told === undefined || fits(dropOptional(all), usefulWidth) ? undefined : heads.indexOf(told);
+  const kept = dropOptional(all.filter(({ column }) => column !== below));
   let most = columns;
-  while (most > shortest && !fits(kept, most)) most -= 1;
+  while (most > minColumnWidth && !fits(kept, most)) most -= 1;
   return {
     shown: kept.map(({ column, width }) => ({ column, width: Math.min(most, width) })),
     ...(below === undefined ? {} : { below }),

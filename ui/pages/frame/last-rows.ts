@@ -1,13 +1,13 @@
 import type { Tone } from '../../run/machine-state.ts';
 import type { Row } from '../../screen/screen-row.ts';
 import { lengthOf, wrapText } from '../../text/fit-text.ts';
-import type { Browser } from '../browser.ts';
+import type { Navigation } from '../browser.ts';
 import { joinWords } from '../keys/split-words.ts';
 import { withReason } from '../keys/type-line.ts';
 import type { PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 
-export interface Foot {
+export interface Footer {
   /** The selected row. */
   readonly row: PageRow | undefined;
   /** `3/40`, if not all rows are visible. */
@@ -21,7 +21,7 @@ export interface Foot {
  * Renders the footer: the input line, proposed command or message, or else the key hints. Text wraps, so that a user
  * never confirms a command that is only partly visible.
  */
-export function lastRows(browser: Browser, facts: RackFacts, foot: Foot): Row[] {
+export function footerRows(browser: Navigation, facts: RackFacts, foot: Footer): Row[] {
   const { typing, proposal, word } = browser;
   const rowsOf = (text: string, tone: Tone = 'loud'): Row[] =>
     wrapText(text, foot.columns - 1).map((line) => [{ text: line, tone }]);
@@ -35,27 +35,31 @@ export function lastRows(browser: Browser, facts: RackFacts, foot: Foot): Row[] 
       ...commandRows(proposal.words),
       ...rowsOf('enter to run, any other key to cancel', 'quiet'),
     ];
-  return word === undefined ? [[{ text: keysOf(browser, facts, foot), tone: 'quiet' }]] : rowsOf(word);
+  return word === undefined ? [[{ text: keyHints(browser, facts, foot), tone: 'quiet' }]] : rowsOf(word);
 }
 
 /** Renders the key hints by priority and drops those that do not fit. Help and exit are always shown. */
-function keysOf({ place, marked }: Browser, { isReadOnly }: RackFacts, { row, position, end, columns }: Foot): string {
-  const wished = [
+function keyHints(
+  { place, marked }: Navigation,
+  { isReadOnly }: RackFacts,
+  { row, position, end, columns }: Footer,
+): string {
+  const hints = [
     position,
     place.filter === '' ? '' : `filter: ${place.filter} (esc to clear)`,
     marked.size === 0 || place.machine !== undefined ? '' : `${marked.size} marked`,
-    isReadOnly ? '' : keyFor(row),
+    isReadOnly ? '' : primaryKeyHint(row),
     place.machine === undefined && row?.next === undefined ? 'enter open' : 'esc back',
     '/ filter',
     ': command',
   ].filter((one) => one !== '');
-  const lineOf = () => [...wished, '? help', end].join('   ');
-  while (wished.length > 0 && lengthOf(lineOf()) >= columns) wished.pop();
+  const lineOf = () => [...hints, '? help', end].join('   ');
+  while (hints.length > 0 && lengthOf(lineOf()) >= columns) hints.pop();
   return lineOf();
 }
 
 /** Returns the hint for the row's primary action. */
-function keyFor(row: PageRow | undefined): string {
+function primaryKeyHint(row: PageRow | undefined): string {
   if (row?.next !== undefined) return 'enter continue';
   if (row?.retry !== undefined) return 't retry';
   if (row?.override !== undefined) return 'v override';

@@ -4,7 +4,7 @@ import type { Row } from '../../screen/screen-row.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
 import { lengthOf } from '../../text/fit-text.ts';
 import { allPages } from '../all-pages.ts';
-import { openBrowser } from '../browser.ts';
+import { startNavigation } from '../browser.ts';
 import type { PageName } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
@@ -18,7 +18,7 @@ function show(
   facts: RackFacts,
   { columns = 80, rows = 24, isUtf8 = true, cursor = '', more = {} } = {},
 ) {
-  const browser = { ...openBrowser(page), ...more };
+  const browser = { ...startNavigation(page), ...more };
   const place = { ...browser.place, cursor, ...(page === 'machine' ? { machine: 'cp-1' } : {}) };
   return renderPage({ ...browser, place }, facts, { columns, rows }, millis(0), { ...look, isUtf8 }).map(textOf);
 }

@@ -3,13 +3,13 @@ import { plural } from '../../../core/values/plural.ts';
 import { cutRow, type Row, type Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
 import { wrapText } from '../../text/fit-text.ts';
-import type { Look } from '../../text/look.ts';
+import type { TerminalStyle } from '../../text/look.ts';
 import { printable } from '../../text/printable.ts';
 import { allPages } from '../all-pages.ts';
-import type { Browser } from '../browser.ts';
+import type { Navigation } from '../browser.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { contentAt, cursorIn } from '../visible-rows.ts';
-import { lastRows } from './last-rows.ts';
+import { footerRows } from './last-rows.ts';
 import { renderRows } from './render-rows.ts';
 import { titleRow } from './title-row.ts';
 
@@ -17,7 +17,7 @@ import { titleRow } from './title-row.ts';
 const detailRows = 3;
 /** The title, tabs and header above the table, and the details and footer below it. */
 const frameRows = 4 + detailRows;
-const mostCaveatRows = 2;
+const maxCaveatRows = 2;
 
 export const rowsOnPage = ({ rows }: ScreenSize): number => Math.max(1, rows - 1 - frameRows);
 
@@ -32,12 +32,18 @@ interface FrameSize extends ScreenSize {
  * Renders one frame. It is always one row shorter than the terminal and never wider, so that Ink rewrites only what
  * changed. Only visible rows are rendered. `now` is Unix time in milliseconds.
  */
-export function renderPage(browser: Browser, facts: RackFacts, size: FrameSize, now: Millis, look: Look): Row[] {
+export function renderPage(
+  browser: Navigation,
+  facts: RackFacts,
+  size: FrameSize,
+  now: Millis,
+  look: TerminalStyle,
+): Row[] {
   const { place } = browser;
   const content = contentAt(place, facts, now, look);
   const { columns, isShort = false, isStill = false } = size;
   const caveat = (content.caveat === undefined ? [] : wrapText(content.caveat, columns - 1))
-    .slice(0, Math.min(mostCaveatRows, rowsOnPage(size) - 1))
+    .slice(0, Math.min(maxCaveatRows, rowsOnPage(size) - 1))
     .map((text): Row => [{ text, tone: 'bad' }]);
   const room = rowsOnPage(size) - caveat.length;
   const { head, body, isPart, details } = renderRows(content, browser, { rows: room, columns }, look);
@@ -52,7 +58,7 @@ export function renderPage(browser: Browser, facts: RackFacts, size: FrameSize, 
   const cursor = cursorIn(content.rows, place);
   const position = isPart ? `${cursor + 1}/${content.rows.length}` : '';
   const foot = { row: content.rows[cursor], position, columns, end: isShort ? 'Ctrl-C stop run' : 'q quit' };
-  const last = isStill ? [] : fitted(lastRows(browser, facts, foot), above.length);
+  const last = isStill ? [] : fitted(footerRows(browser, facts, foot), above.length);
   return [...above.slice(0, above.length + 1 - last.length), ...last].map((row) =>
     cutRow(
       row.map((one) => ({ ...one, text: printable(one.text, look) })),
@@ -70,7 +76,7 @@ const fitted = (rows: readonly Row[], most: number): readonly Row[] =>
     ? rows
     : [...rows.slice(0, most - 2), [{ text: `and ${plural(rows.length - most + 1, 'more line')}` }], ...rows.slice(-1)];
 
-const pagesRow = ({ place }: Browser): Row =>
+const pagesRow = ({ place }: Navigation): Row =>
   allPages.flatMap(({ key, name }): Segment[] => {
     if (key === undefined || name === 'help') return [];
     const isHere = name === place.page;

@@ -1,12 +1,12 @@
 import type { Row, Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
 import { fitText, lengthOf, wrapText } from '../../text/fit-text.ts';
-import type { Look } from '../../text/look.ts';
+import type { TerminalStyle } from '../../text/look.ts';
 import { printable } from '../../text/printable.ts';
-import type { Browser } from '../browser.ts';
+import type { Navigation } from '../browser.ts';
 import { type Cell, type PageContent, type PageRow, textOf } from '../page.ts';
 import { cursorIn } from '../visible-rows.ts';
-import { type Fitted, fitColumns, gap, shortest } from './fit-columns.ts';
+import { type Fitted, fitColumns, gap, minColumnWidth } from './fit-columns.ts';
 
 const indent = ' '.repeat(6);
 const between = ' '.repeat(gap);
@@ -23,9 +23,9 @@ export interface Table {
 
 export function renderRows(
   content: PageContent,
-  browser: Browser,
+  browser: Navigation,
   { rows: room, columns }: ScreenSize,
-  look: Look,
+  look: TerminalStyle,
 ): Table {
   const { heads, rows, empty } = content;
   const { sortBy } = browser.place;
@@ -53,7 +53,13 @@ export function renderRows(
 
 const belowOf = ({ cells }: PageRow, { below }: Fitted): string => (below === undefined ? '' : textOf(cells[below]));
 
-function linesOf(row: PageRow, isHere: boolean, { marked, place }: Browser, fitted: Fitted, look: Look): Row[] {
+function linesOf(
+  row: PageRow,
+  isHere: boolean,
+  { marked, place }: Navigation,
+  fitted: Fitted,
+  look: TerminalStyle,
+): Row[] {
   const isMarked = place.machine === undefined && row.machine !== undefined && marked.has(row.machine);
   const pointer: Segment = { text: `${isHere ? '>' : ' '}${isMarked ? '*' : ' '}`, ...toneOf('', isHere || isMarked) };
   const line = [pointer, ...segmentsOf(row.cells, fitted, isHere, look)];
@@ -67,7 +73,7 @@ const toneOf = (cell: Cell | undefined, isHere: boolean): Pick<Segment, 'tone'> 
 };
 
 /** Lays out a row's cells. Unprintable characters are replaced first, because that can change the width. */
-const segmentsOf = (cells: readonly Cell[], { shown }: Fitted, isHere: boolean, look: Look): Segment[] =>
+const segmentsOf = (cells: readonly Cell[], { shown }: Fitted, isHere: boolean, look: TerminalStyle): Segment[] =>
   shown.map(({ column, width }, at) => {
     const text = printable(textOf(cells[column]), look);
     const isLast = at === shown.length - 1;
@@ -83,7 +89,7 @@ function detailsOf({ cells }: PageRow, { shown, below }: Fitted, columns: number
   }
   return cells
     .map(textOf)
-    .filter((text, column) => lengthOf(text) >= shortest && lengthOf(text) > (roomOf.get(column) ?? 0))
+    .filter((text, column) => lengthOf(text) >= minColumnWidth && lengthOf(text) > (roomOf.get(column) ?? 0))
     .flatMap((text) => wrapText(text, columns - 1, between))
     .map((text) => [{ text, tone: 'quiet' }]);
 }

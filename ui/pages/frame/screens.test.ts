@@ -6,7 +6,7 @@ import { foldView } from '../../run/fold-view.ts';
 import { emptyView, type RunView } from '../../run/run-view.ts';
 import { macOf, stamp } from '../../testing/sample-run.ts';
 import { allPages } from '../all-pages.ts';
-import { goTo, openBrowser } from '../browser.ts';
+import { goTo, startNavigation } from '../browser.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { renderPage } from './render-page.ts';
@@ -147,7 +147,7 @@ it.each(sizes.flatMap((size) => pages.map((page) => ({ page, ...size }))))(
   async ({ page, ...size }) => {
     const at = millis(Date.UTC(2026, 8, 11, 10, 7, 0));
     const rows = renderPage(
-      page === 'machine' ? goTo(openBrowser('run'), { page, machine: 'node-1' }) : openBrowser(page),
+      page === 'machine' ? goTo(startNavigation('run'), { page, machine: 'node-1' }) : startNavigation(page),
       facts,
       size,
       at,

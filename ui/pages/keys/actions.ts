@@ -35,39 +35,42 @@ export interface Action {
 const machinePages = ['racks', 'machines', 'machine', 'run', 'storage', 'boot'] as const satisfies readonly PageName[];
 const rackPages = ['racks', 'machines', 'run', 'checks'] as const satisfies readonly PageName[];
 
-type Told = Pick<Action, 'on' | 'takes' | 'words'>;
+type ActionCommand = Pick<Action, 'on' | 'takes' | 'words'>;
 
 /** `backup etcd rack.yaml` */
-const forRack = (...words: readonly string[]): Told => ({
+const forRack = (...words: readonly string[]): ActionCommand => ({
   on: rackPages,
   takes: 'rack',
   words: ({ rackFile }) => [...words, rackFile],
 });
 
 /** `node replace cp-2 rack.yaml` */
-const forMachine = (...words: readonly string[]): Told => ({
+const forMachine = (...words: readonly string[]): ActionCommand => ({
   on: machinePages,
   takes: 'machine',
   words: ({ machines, rackFile }) => [...words, ...machines, rackFile],
 });
 
 /** `power on cp-2 cp-3 rack.yaml` */
-const forEach = (...words: readonly string[]): Told => ({ ...forMachine(...words), takes: 'many' });
+const forEach = (...words: readonly string[]): ActionCommand => ({ ...forMachine(...words), takes: 'many' });
 
 /** Marks an action as read-only. */
-const reading = (told: Told): Told & Pick<Action, 'onlyReads'> => ({ ...told, onlyReads: true });
+const readOnly = (command: ActionCommand): ActionCommand & Pick<Action, 'onlyReads'> => ({
+  ...command,
+  onlyReads: true,
+});
 
 /** `upgrade rack.yaml --machine cp-2 --machine cp-3` */
-const forMany = (...words: readonly string[]): Told => ({
+const forMany = (...words: readonly string[]): ActionCommand => ({
   on: ['racks', 'machines', 'machine', 'run'],
   takes: 'many',
   words: ({ machines, rackFile }) => [...words, rackFile, ...machines.flatMap((name) => ['--machine', name])],
 });
 
 /** `lock cp-2 rack.yaml --reason …` */
-const forReason = (...words: readonly string[]): Told & Pick<Action, 'wantsReason'> => {
-  const told = forMachine(...words);
-  return { ...told, words: (target) => [...told.words(target), '--reason', ''], wantsReason: true };
+const forReason = (...words: readonly string[]): ActionCommand & Pick<Action, 'wantsReason'> => {
+  const command = forMachine(...words);
+  return { ...command, words: (target) => [...command.words(target), '--reason', ''], wantsReason: true };
 };
 
 /** All actions. Each command shows its own plan and prompts, so a key press alone never changes a machine. */
@@ -75,15 +78,15 @@ export const actions: readonly Action[] = [
   { key: 'i', title: 'install machines that are not installed', ...forRack('up') },
   { key: 'u', title: 'upgrade the machine to match the rack file', ...forMany('upgrade') },
   { key: 'U', title: 'upgrade the whole rack', ...forRack('upgrade') },
-  { key: 'c', title: 'evaluate the upgrade gates', ...reading(forRack('check', 'upgrade')) },
-  { key: 'D', title: 'show drift from the rack file', ...reading(forRack('diff')) },
+  { key: 'c', title: 'evaluate the upgrade gates', ...readOnly(forRack('check', 'upgrade')) },
+  { key: 'D', title: 'show drift from the rack file', ...readOnly(forRack('diff')) },
   { key: 'a', title: 'add new machines from the rack file', ...forRack('node', 'add') },
   { key: 'r', title: 'diagnose and recover the cluster', ...forRack('recover') },
   { key: 'B', title: 'back up etcd', ...forRack('backup', 'etcd') },
   { key: 'z', title: 'pause the run before its next machine', ...forRack('pause') },
   { key: 'Z', title: 'resume a paused run', ...forRack('resume') },
   { key: 'A', title: 'abort the run at its next safe point', ...forRack('abort') },
-  { key: 'l', title: 'follow the machine log (Ctrl-C to stop)', ...reading(forMachine('logs', '--follow')) },
+  { key: 'l', title: 'follow the machine log (Ctrl-C to stop)', ...readOnly(forMachine('logs', '--follow')) },
   {
     key: 'y',
     title: 'describe the machine as YAML',
@@ -98,7 +101,7 @@ export const actions: readonly Action[] = [
   { key: 'X', title: 'remove the node from the cluster and wipe it', ...forMachine('node', 'remove') },
   { key: 'h', title: 'release a frozen machine so that it can boot', ...forReason('node', 'release') },
   { key: 'b', title: 'boot from the network once', ...forMachine('netboot', 'once') },
-  { key: 'o', title: 'show power status', ...reading(forEach('power', 'status')) },
+  { key: 'o', title: 'show power status', ...readOnly(forEach('power', 'status')) },
   { key: 'O', title: 'power on', ...forEach('power', 'on') },
   { key: 'F', title: 'power off', ...forEach('power', 'off') },
   { key: 'C', title: 'power cycle', ...forEach('power', 'cycle') },

@@ -9,7 +9,7 @@ const withValue = /^(--confirm|--retry|--output|-o)$/;
  * shows its plan and prompts again: those approvals were for the earlier run only. Returns `undefined` for another
  * program's command.
  */
-export function askingAgain(line: string): readonly string[] | undefined {
+export function stripApprovals(line: string): readonly string[] | undefined {
   const [program, ...words] = splitWords(line);
   if (program !== 'rackwright') return undefined;
   return words.filter((word, at) => !alone.test(word) && !withValue.test(word) && !withValue.test(words[at - 1] ?? ''));

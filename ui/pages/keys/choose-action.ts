@@ -1,16 +1,16 @@
-import type { Browser } from '../browser.ts';
+import type { Navigation } from '../browser.ts';
 import type { PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { type Action, actions, isOffered } from './actions.ts';
-import { askingAgain } from './asking-again.ts';
-import type { Pressed } from './key-press.ts';
+import { stripApprovals } from './asking-again.ts';
+import type { KeyResult } from './key-press.ts';
 
 /**
  * Builds the command of the action bound to this key, for the selected or marked machines. Read-only actions run
  * immediately.
  */
-export function chooseAction(browser: Browser, key: string, row: PageRow | undefined, facts: RackFacts): Pressed {
-  const say = (word: string): Pressed => ({ browser: { ...browser, word } });
+export function chooseAction(browser: Navigation, key: string, row: PageRow | undefined, facts: RackFacts): KeyResult {
+  const say = (word: string): KeyResult => ({ browser: { ...browser, word } });
   const action = actions.find((one) => one.key === key && one.on.includes(browser.place.page));
   if (action === undefined) return { browser };
   if (!isOffered(action, facts)) return say('Not available in read-only mode.');
@@ -28,7 +28,7 @@ export function chooseAction(browser: Browser, key: string, row: PageRow | undef
   return { browser: { ...browser, proposal: { words, ...(caution === undefined ? {} : { caution }) } } };
 }
 
-const lacking = {
+const unavailableMessages = {
   stranger: 'This machine is already in the rack file.',
   override: 'This row cannot be overridden.',
   retry: 'Only a failed step can be retried, and only after its run has ended.',
@@ -37,11 +37,11 @@ const lacking = {
 /** Returns the machines that the action applies to, or a message saying why it is unavailable. */
 function machinesFor(
   { takes, onlyReads }: Action,
-  { place, marked }: Browser,
+  { place, marked }: Navigation,
   row: PageRow | undefined,
 ): readonly string[] | string {
   if (takes === 'rack') return [];
-  if (takes !== 'machine' && takes !== 'many') return row?.[takes] === undefined ? lacking[takes] : [];
+  if (takes !== 'machine' && takes !== 'many') return row?.[takes] === undefined ? unavailableMessages[takes] : [];
   // The machine page does not show marks, so they do not apply there.
   const isForMarked = marked.size > 0 && place.machine === undefined;
   if (isForMarked && takes === 'many') return [...marked];
@@ -53,8 +53,8 @@ function machinesFor(
 }
 
 /** Proposes a row's suggested command. Another program's command is only displayed, for copying. */
-export function proposeNext(browser: Browser, next: string, { isReadOnly, rack, rackFile }: RackFacts): Browser {
-  const words = askingAgain(next);
+export function proposeNext(browser: Navigation, next: string, { isReadOnly, rack, rackFile }: RackFacts): Navigation {
+  const words = stripApprovals(next);
   // In this directory the command would refer to another rack, or to none.
   const isElsewhere = rack !== undefined && rackFile === undefined;
   return words === undefined || isReadOnly || isElsewhere

@@ -1,4 +1,4 @@
-import type { Browser } from '../browser.ts';
+import type { Navigation } from '../browser.ts';
 
 /** The keys that have a name. All others are identified by their text. */
 export type KeyName =
@@ -15,12 +15,12 @@ export type KeyName =
 export type KeyPress = { readonly name: KeyName } | { readonly text: string };
 
 /** A side effect that a key requests from the caller. */
-export type Deed =
+export type KeyEffect =
   | { readonly kind: 'leave' }
   | { readonly kind: 'run'; readonly words: readonly string[] }
   | { readonly kind: 'open'; readonly rack: string };
 
-export interface Pressed {
-  readonly browser: Browser;
-  readonly deed?: Deed;
+export interface KeyResult {
+  readonly browser: Navigation;
+  readonly deed?: KeyEffect;
 }

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../core/values/millis.ts';
-import { type Browser, openBrowser } from '../browser.ts';
+import { type Navigation, startNavigation } from '../browser.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { actions } from './actions.ts';
-import type { Deed, KeyName, KeyPress } from './key-press.ts';
+import type { KeyEffect, KeyName, KeyPress } from './key-press.ts';
 import { pressKey } from './press-key.ts';
 
 const shown = { now: millis(0), look: { isUtf8: true, hasColour: false }, rowsOnPage: 10 };
 const names: ReadonlySet<string> = new Set<KeyName>(['up', 'down', 'enter', 'escape', 'backspace', 'end', 'interrupt']);
 
 /** Presses keys in order. Key names are pressed; other strings are typed character by character. */
-function press(keys: readonly string[], { facts = sampleFacts, from = openBrowser('machines') } = {}) {
-  let browser: Browser = from;
-  const deeds: Deed[] = [];
+function press(keys: readonly string[], { facts = sampleFacts, from = startNavigation('machines') } = {}) {
+  let browser: Navigation = from;
+  const deeds: KeyEffect[] = [];
   const presses = keys.flatMap((one): KeyPress[] =>
     names.has(one) ? [{ name: one as KeyName }] : Array.from(one, (text) => ({ text })),
   );
@@ -110,7 +110,7 @@ describe('action keys', () => {
       ({ severity: 'warning', part: 'etcd', kind: 'x', says: 'It is full.', next }) as const;
     const at = (next: string) => ({
       facts: { ...sampleFacts, checks: { value: [line(next)] } },
-      from: openBrowser('checks'),
+      from: startNavigation('checks'),
     });
     expect(press(['enter', 'enter'], at('rackwright recover rack.yaml')).deeds).toEqual([
       { kind: 'run', words: ['recover', 'rack.yaml'] },
@@ -138,7 +138,7 @@ describe('action keys', () => {
   it('offer only read-only actions in read-only mode', () => {
     const facts = { ...sampleFacts, isReadOnly: true };
     for (const { key, on } of actions.filter(({ onlyReads }) => onlyReads !== true))
-      for (const page of on) expect(press([key, 'enter'], { facts, from: openBrowser(page) }).deeds).toEqual([]);
+      for (const page of on) expect(press([key, 'enter'], { facts, from: startNavigation(page) }).deeds).toEqual([]);
     const words = ['describe', 'machine', 'cp-1', 'rack.yaml', '-o', 'yaml'];
     expect(press(['y'], { facts }).deeds).toEqual([{ kind: 'run', words }]);
     expect(press([':reset cp-1', 'enter'], { facts }).deeds).toEqual([]);

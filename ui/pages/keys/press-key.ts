@@ -1,24 +1,24 @@
 import type { Millis } from '../../../core/values/millis.ts';
-import type { Look } from '../../text/look.ts';
+import type { TerminalStyle } from '../../text/look.ts';
 import { allPages } from '../all-pages.ts';
-import { type Browser, goTo, type Place, type Proposal } from '../browser.ts';
+import { goTo, type Navigation, type PageState, type Proposal } from '../browser.ts';
 import type { PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { contentAt, cursorIn } from '../visible-rows.ts';
 import { chooseAction, proposeNext } from './choose-action.ts';
-import type { KeyName, KeyPress, Pressed } from './key-press.ts';
+import type { KeyName, KeyPress, KeyResult } from './key-press.ts';
 import { typeKey } from './type-line.ts';
 
 /** What is displayed when a key is pressed, and how many rows fit. */
 export interface Shown {
   readonly facts: RackFacts;
   readonly now: Millis;
-  readonly look: Look;
+  readonly look: TerminalStyle;
   readonly rowsOnPage: number;
 }
 
 /** Returns the navigation state after a key, and any requested side effect. Pure. */
-export function pressKey(browser: Browser, key: KeyPress, shown: Shown): Pressed {
+export function pressKey(browser: Navigation, key: KeyPress, shown: Shown): KeyResult {
   const { word: _, ...quiet } = browser;
   if ('name' in key && key.name === 'interrupt') return { browser: quiet, deed: { kind: 'leave' } };
   if (quiet.typing !== undefined) return typeKey(quiet, quiet.typing, key, shown.facts);
@@ -26,15 +26,15 @@ export function pressKey(browser: Browser, key: KeyPress, shown: Shown): Pressed
   return 'name' in key ? pressName(quiet, key.name, shown) : pressText(quiet, key.text, shown);
 }
 
-function decide({ proposal: _, ...browser }: Browser, { words }: Proposal, key: KeyPress): Pressed {
-  const isBegun = 'name' in key && key.name === 'enter';
+function decide({ proposal: _, ...browser }: Navigation, { words }: Proposal, key: KeyPress): KeyResult {
+  const isConfirmed = 'name' in key && key.name === 'enter';
   return {
-    browser: { ...browser, ...(isBegun ? {} : { word: 'Cancelled.' }) },
-    ...(isBegun ? { deed: { kind: 'run', words } } : {}),
+    browser: { ...browser, ...(isConfirmed ? {} : { word: 'Cancelled.' }) },
+    ...(isConfirmed ? { deed: { kind: 'run', words } } : {}),
   };
 }
 
-function pressName(browser: Browser, name: KeyName, { facts, now, look, rowsOnPage }: Shown): Pressed {
+function pressName(browser: Navigation, name: KeyName, { facts, now, look, rowsOnPage }: Shown): KeyResult {
   const { place, before } = browser;
   const { rows } = contentAt(place, facts, now, look);
   const at = cursorIn(rows, place);
@@ -60,7 +60,7 @@ function pressName(browser: Browser, name: KeyName, { facts, now, look, rowsOnPa
   return { browser: last === undefined ? browser : { ...browser, place: last, before: rest } };
 }
 
-function enter(browser: Browser, row: PageRow | undefined, facts: RackFacts): Pressed {
+function enter(browser: Navigation, row: PageRow | undefined, facts: RackFacts): KeyResult {
   if (row === undefined) return { browser };
   if (row.next !== undefined) return { browser: proposeNext(browser, row.next, facts) };
   if (row.rack !== undefined)
@@ -71,7 +71,7 @@ function enter(browser: Browser, row: PageRow | undefined, facts: RackFacts): Pr
   return { browser: openMachine(browser, row) };
 }
 
-function pressText(browser: Browser, text: string, shown: Shown): Pressed {
+function pressText(browser: Navigation, text: string, shown: Shown): KeyResult {
   const { place } = browser;
   const page = allPages.find(({ key }) => key === text);
   if (page?.name === 'help')
@@ -95,7 +95,7 @@ function pressText(browser: Browser, text: string, shown: Shown): Pressed {
     case 'd':
       return { browser: openMachine(browser, rowAt(place, shown)) };
     case 's':
-      return { browser: { ...browser, place: sortFurther(place, shown) } };
+      return { browser: { ...browser, place: sortByNextColumn(place, shown) } };
     case ' ':
       return { browser: mark(browser, shown) };
     case '*':
@@ -105,26 +105,26 @@ function pressText(browser: Browser, text: string, shown: Shown): Pressed {
   }
 }
 
-const rowAt = (place: Place, { facts, now, look }: Shown): PageRow | undefined => {
+const rowAt = (place: PageState, { facts, now, look }: Shown): PageRow | undefined => {
   const { rows } = contentAt(place, facts, now, look);
   return rows[cursorIn(rows, place)];
 };
 
-function openMachine(browser: Browser, row: PageRow | undefined): Browser {
+function openMachine(browser: Navigation, row: PageRow | undefined): Navigation {
   const machine = row?.machine ?? row?.stranger;
   const isOpen = browser.place.page === 'machine';
   return machine === undefined || isOpen ? browser : goTo(browser, { page: 'machine', machine });
 }
 
 /** Sorts by the next column. After the last column, restores the original order. */
-function sortFurther(place: Place, { facts, now, look }: Shown): Place {
+function sortByNextColumn(place: PageState, { facts, now, look }: Shown): PageState {
   const { sortBy, ...rest } = place;
   const columns = contentAt(place, facts, now, look).heads?.length ?? 0;
   const next = sortBy === undefined ? 0 : sortBy + 1;
   return next < columns ? { ...rest, sortBy: next } : rest;
 }
 
-function mark(browser: Browser, shown: Shown): Browser {
+function mark(browser: Navigation, shown: Shown): Navigation {
   const machine = rowAt(browser.place, shown)?.machine;
   if (machine === undefined || browser.place.machine !== undefined) return browser;
   const marked = new Set(browser.marked);
@@ -133,7 +133,7 @@ function mark(browser: Browser, shown: Shown): Browser {
 }
 
 /** Marks all machines that match the filter. */
-function markAll(browser: Browser, { facts, now, look }: Shown): Browser {
+function markAll(browser: Navigation, { facts, now, look }: Shown): Navigation {
   if (browser.place.machine !== undefined) return browser;
   const machines = contentAt(browser.place, facts, now, look).rows.flatMap(({ machine }) => machine ?? []);
   return { ...browser, marked: new Set([...browser.marked, ...machines]) };

@@ -1,14 +1,14 @@
 import { allPages } from '../all-pages.ts';
-import { type Browser, goTo, type Typing } from '../browser.ts';
+import { goTo, type InputLine, type Navigation } from '../browser.ts';
 import type { RackFacts } from '../rack-facts.ts';
-import type { KeyPress, Pressed } from './key-press.ts';
+import type { KeyPress, KeyResult } from './key-press.ts';
 import { splitWords } from './split-words.ts';
 
 /** Handles a key on the input line. A filter applies on every key; a command runs on Enter. */
-export function typeKey(browser: Browser, typing: Typing, key: KeyPress, facts: RackFacts): Pressed {
+export function typeKey(browser: Navigation, typing: InputLine, key: KeyPress, facts: RackFacts): KeyResult {
   const { typing: _, ...after } = browser;
   const { what, text } = typing;
-  const change = (to: string): Pressed => ({
+  const change = (to: string): KeyResult => ({
     browser: {
       ...browser,
       typing: { ...typing, text: to },
@@ -25,13 +25,13 @@ export function typeKey(browser: Browser, typing: Typing, key: KeyPress, facts: 
 }
 
 /** Returns the full command with the reason typed so far. */
-export const withReason = ({ words, text }: Extract<Typing, { what: 'reason' }>): readonly string[] =>
+export const withReason = ({ words, text }: Extract<InputLine, { what: 'reason' }>): readonly string[] =>
   words.with(-1, `${words.at(-1) ?? ''}${text.trim()}`);
 
 /**
  * Handles a `:` command. A page name such as `:storage` opens that page; anything else runs as a Rackwright command.
  */
-function command(browser: Browser, line: string, { isReadOnly }: RackFacts): Pressed {
+function command(browser: Navigation, line: string, { isReadOnly }: RackFacts): KeyResult {
   const [first = '', ...rest] = splitWords(line);
   if (first === '') return { browser };
   if (first === 'q' || first === 'quit') return { browser, deed: { kind: 'leave' } };

@@ -1,23 +1,23 @@
 import { dig, digList, isCordoned, type KubeObject, nodeReadiness } from '../../../../cluster/index.ts';
-import { type Gate, type GateAnswer, pass, wait } from '../../../../core/plan/gate.ts';
+import { type Gate, type GateVerdict, pass, wait } from '../../../../core/plan/gate.ts';
 import { plural } from '../../../../core/values/plural.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { ownersOf, type Pod, podName } from '../../drain/pod.ts';
-import { filterOnce } from './filter-once.ts';
+import { memoizeFilter } from './filter-once.ts';
 
-const isMissed = (pod: Pod): boolean =>
+const isUnreadyDaemonSetPod = (pod: Pod): boolean =>
   pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') !== true &&
   ownersOf(pod).some(({ kind }) => kind === 'DaemonSet');
 
-const missedOf = filterOnce(isMissed);
+const unreadyDaemonSetPods = memoizeFilter(isUnreadyDaemonSetPod);
 
-const takesPods = (node: KubeObject): boolean =>
+const acceptsPods = (node: KubeObject): boolean =>
   nodeReadiness(node).kind === 'ready' &&
   !isCordoned(node) &&
   digList(node, 'spec', 'taints').every((taint) => dig(taint, 'effect') === 'PreferNoSchedule');
 
-function judge(missed: readonly Pod[]): GateAnswer {
-  const [first, ...others] = missed;
+function evaluate(unready: readonly Pod[]): GateVerdict {
+  const [first, ...others] = unready;
   if (first === undefined) return pass;
   const more = others.length === 0 ? '' : ` (and ${plural(others.length, 'other DaemonSet pod')})`;
   return wait(`${podName(first)} on ${first.spec?.nodeName ?? 'no node'} is not ready${more}`);
@@ -40,14 +40,14 @@ export const daemonSetsGate = (
     kube(async (client) => {
       const isOwn = 'on' in where;
       const pods = await (isOwn ? client.podsOn(where.on, signal) : client.list('v1', 'Pod', undefined, signal));
-      const missed = missedOf(pods);
-      if (missed.length === 0) return pass;
+      const unready = unreadyDaemonSetPods(pods);
+      if (unready.length === 0) return pass;
       const nodes = await client.list('v1', 'Node', undefined, signal);
-      const takers = new Set(nodes.filter(takesPods).map(({ metadata }) => metadata.name)).difference(
+      const receivers = new Set(nodes.filter(acceptsPods).map(({ metadata }) => metadata.name)).difference(
         new Set(isOwn ? [where.on] : where.beside),
       );
       // On the only schedulable node, DaemonSets may be waiting for a controller that has nowhere else to run.
-      if (isOwn) return takers.size === 0 ? pass : judge(missed);
-      return judge(missed.filter(({ spec }) => takers.has(spec?.nodeName ?? '')));
+      if (isOwn) return receivers.size === 0 ? pass : evaluate(unready);
+      return evaluate(unready.filter(({ spec }) => receivers.has(spec?.nodeName ?? '')));
     }),
 });

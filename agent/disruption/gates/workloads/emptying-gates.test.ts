@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../../cluster/index.ts';
-import { askGates, pass, wait } from '../../../../core/plan/gate.ts';
-import { emptyingGates } from './emptying-gates.ts';
+import { evaluateGates, pass, wait } from '../../../../core/plan/gate.ts';
+import { drainGates } from './emptying-gates.ts';
 
 function ask(kind: string, ...statuses: readonly object[]) {
   const objects = statuses.map((status, at) => ({ metadata: { name: `one-${at}`, namespace: 'shop' }, status }));
   const client = { list: async (_: string, asked: string) => (asked === kind ? objects : []) } as unknown as KubeClient;
-  const gates = emptyingGates(['w-1'], (use) => use(client));
-  return askGates(gates, undefined, new AbortController().signal);
+  const gates = drainGates(['w-1'], (use) => use(client));
+  return evaluateGates(gates, undefined, new AbortController().signal);
 }
 
 describe('otherStorageGate', () => {
@@ -43,5 +43,5 @@ describe('rolloutGate', () => {
 });
 
 it('every drain gate gives a hint while it waits', () => {
-  expect(emptyingGates([], undefined as never).filter(({ hint }) => hint === undefined)).toEqual([]);
+  expect(drainGates([], undefined as never).filter(({ hint }) => hint === undefined)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reasonToStay } from './neighbours-gate.ts';
+import { describeNotReadyNodes } from './neighbours-gate.ts';
 
 const node = (name: string, status: 'True' | 'Unknown') => ({
   apiVersion: 'v1',
@@ -8,10 +8,10 @@ const node = (name: string, status: 'True' | 'Unknown') => ({
   status: { conditions: [{ type: 'Ready', status, reason: status === 'True' ? 'KubeletReady' : 'NodeStatusUnknown' }] },
 });
 
-describe('reasonToStay', () => {
+describe('describeNotReadyNodes', () => {
   it('considers every node except those that are going down', () => {
     const nodes = [node('cp-1', 'Unknown'), node('cp-2', 'True'), node('node-1', 'True')];
-    expect(reasonToStay(nodes, ['cp-1'])).toBeUndefined();
-    expect(reasonToStay(nodes, ['cp-2', 'node-1'])).toBe('Node cp-1: NodeStatusUnknown');
+    expect(describeNotReadyNodes(nodes, ['cp-1'])).toBeUndefined();
+    expect(describeNotReadyNodes(nodes, ['cp-2', 'node-1'])).toBe('Node cp-1: NodeStatusUnknown');
   });
 });

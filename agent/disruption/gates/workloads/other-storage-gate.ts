@@ -7,15 +7,15 @@ import type { UseKube } from '../../../../rack/access/cluster-access.ts';
  * read problems from it.
  */
 const systems = [
-  { apiVersion: 'ceph.rook.io/v1', kind: 'CephCluster', troubleOf: cephTrouble },
-  { apiVersion: 'longhorn.io/v1beta2', kind: 'Volume', troubleOf: longhornTrouble },
+  { apiVersion: 'ceph.rook.io/v1', kind: 'CephCluster', troubleOf: cephProblem },
+  { apiVersion: 'longhorn.io/v1beta2', kind: 'Volume', troubleOf: longhornProblem },
 ] as const;
 
 /**
  * Rook copies `ceph status` into the resource about once a minute. Until the first copy the health is unknown, which
  * counts as a problem.
  */
-function cephTrouble(cluster: KubeObject): string | undefined {
+function cephProblem(cluster: KubeObject): string | undefined {
   const health = digText(cluster, 'status', 'ceph', 'health') ?? 'of unknown health';
   if (health === 'HEALTH_OK') return undefined;
   const checks = Object.keys(dig(cluster, 'status', 'ceph', 'details') ?? {});
@@ -23,28 +23,28 @@ function cephTrouble(cluster: KubeObject): string | undefined {
 }
 
 /** A detached volume has the robustness `unknown` and needs none of its replicas. */
-function longhornTrouble(volume: KubeObject): string | undefined {
+function longhornProblem(volume: KubeObject): string | undefined {
   const robustness = digText(volume, 'status', 'robustness');
-  const isIll = robustness === 'degraded' || robustness === 'faulted';
-  return isIll ? `Longhorn volume ${volume.metadata.name} is ${robustness}` : undefined;
+  const isUnhealthy = robustness === 'degraded' || robustness === 'faulted';
+  return isUnhealthy ? `Longhorn volume ${volume.metadata.name} is ${robustness}` : undefined;
 }
 
 /**
  * Requires Ceph and Longhorn to have recovered from the previous node's downtime before the next node goes down. Passes
  * if neither is installed.
  */
-export const otherStorageGate = (kube: UseKube): Gate => ({
+export const cephLonghornGate = (kube: UseKube): Gate => ({
   id: 'other-storage',
   title: 'Ceph and Longhorn, if installed, have all their replicas',
   hint: 'Run ceph status or kubectl get volumes.longhorn.io -A to see the recovery progress.',
   check: (_found, signal) =>
     kube(async (client) => {
-      const troubles: string[] = [];
+      const problems: string[] = [];
       for (const { apiVersion, kind, troubleOf } of systems)
-        troubles.push(
+        problems.push(
           ...(await client.list(apiVersion, kind, undefined, signal)).flatMap((one) => troubleOf(one) ?? []),
         );
-      const [first, ...others] = troubles;
+      const [first, ...others] = problems;
       if (first === undefined) return pass;
       return wait(others.length === 0 ? first : `${first} (and ${others.length} more unhealthy)`);
     }),

@@ -18,7 +18,7 @@ const isRollingOut = (release: KubeObject): boolean =>
  * Requires that no HelmRelease is being rolled out. Helm treats a release whose pods are evicted as failed, and Flux
  * then rolls it back.
  */
-export const rolloutGate = (kube: UseKube): Gate => ({
+export const helmRolloutGate = (kube: UseKube): Gate => ({
   id: 'rollout',
   title: 'No HelmRelease rollout is in progress',
   hint: 'The rollout ends at the latest when the release times out. Run kubectl get helmreleases -A to follow it.',

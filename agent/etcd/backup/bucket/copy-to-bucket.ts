@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { defineFault } from '../../../../core/fault.ts';
 import type { Files } from '../../../../core/ports.ts';
-import type { KeepRule } from '../../../../core/rack-spec/keys/backups.ts';
-import { timeOfBackup } from '../backup-name.ts';
-import { outlivedBackups } from '../outlived-backups.ts';
+import type { RetentionPolicy } from '../../../../core/rack-spec/keys/backups.ts';
+import { parseBackupTime } from '../backup-name.ts';
+import { backupsPastRetention } from '../outlived-backups.ts';
 import type { Bucket } from './open-bucket.ts';
 
 const copyDiffers = defineFault<{ address: string }>('agent/copy-differs', {
@@ -39,10 +39,10 @@ export async function copyToBucket(
 }
 
 /** Lists the rack's backups in the bucket, newest first, using only their names. */
-export async function findCopies(rack: string, bucket: Bucket, signal: AbortSignal) {
+export async function listBucketBackups(rack: string, bucket: Bucket, signal: AbortSignal) {
   const names = await bucket.names(`${rack}-etcd-`, signal);
   const copies = names.flatMap((name) => {
-    const takenAt = timeOfBackup(rack, name);
+    const takenAt = parseBackupTime(rack, name);
     return takenAt === undefined ? [] : [{ name, takenAt, path: bucket.addressOf(name) }];
   });
   return copies.toSorted((one, other) => (one.takenAt < other.takenAt ? 1 : -1));
@@ -52,15 +52,15 @@ export async function findCopies(rack: string, bucket: Bucket, signal: AbortSign
  * Applies retention to the bucket, as `pruneBackups` does to a directory. `taken` is the path or URL of a verified
  * copy.
  */
-export async function pruneCopies(
+export async function pruneBucketBackups(
   { rack, bucket }: { readonly rack: string; readonly bucket: Bucket },
-  keep: KeepRule,
+  keep: RetentionPolicy,
   taken: string,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const takenAt = timeOfBackup(rack, basename(taken));
+  const takenAt = parseBackupTime(rack, basename(taken));
   if (takenAt === undefined) return [];
-  const old = outlivedBackups(await findCopies(rack, bucket, signal), keep, takenAt);
+  const old = backupsPastRetention(await listBucketBackups(rack, bucket, signal), keep, takenAt);
   for (const { name } of old) await bucket.remove(name, signal);
   return old.map(({ path }) => path);
 }

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { EtcdSnapshot } from '../../../../cluster/index.ts';
 import { defineFault, Fault } from '../../../../core/fault.ts';
-import { type BackupPorts, readBackup } from '../read-backup.ts';
-import { findCopies } from './copy-to-bucket.ts';
+import { type BackupPorts, verifyBackup } from '../read-backup.ts';
+import { listBucketBackups } from './copy-to-bucket.ts';
 import type { Bucket } from './open-bucket.ts';
 
 const bucketEmpty = defineFault<{ rack: string; place: string }>('agent/bucket-empty', {
@@ -32,7 +32,7 @@ export async function fetchBackup(
   ports: BackupPorts,
 ): Promise<EtcdSnapshot & { readonly path: string }> {
   let first: Fault | undefined;
-  for (const { name, path: address } of await findCopies(rack, bucket, signal)) {
+  for (const { name, path: address } of await listBucketBackups(rack, bucket, signal)) {
     const path = join(folder, name);
     const draft = `${path}.draft`;
     await ports.largeFiles.remove(draft);
@@ -43,7 +43,7 @@ export async function fetchBackup(
       } finally {
         await file.close();
       }
-      const snapshot = await readBackup(draft, identities, ports, address);
+      const snapshot = await verifyBackup(draft, identities, ports, address);
       await ports.largeFiles.rename(draft, path);
       return { ...snapshot, path };
     } catch (thrown) {

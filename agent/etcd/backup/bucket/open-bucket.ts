@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { defineFault } from '../../../../core/fault.ts';
 import type { Clock, HttpDownload, OpenHttp, ReadableFile } from '../../../../core/ports.ts';
 import type { BucketSettings } from '../../../../core/rack-spec/keys/backups.ts';
-import type { BucketLogin } from '../../../../rack/memory/sealed/bucket-login.ts';
+import type { BucketCredentials } from '../../../../rack/memory/sealed/bucket-login.ts';
 import { type BucketRequest, signRequest } from './sign-request.ts';
 
 const bucketRefused = defineFault<{ address: string; says: string }>('agent/bucket-refused', {
@@ -13,7 +13,7 @@ const bucketRefused = defineFault<{ address: string; says: string }>('agent/buck
     'Check backups.bucket in the rack file and the permissions of the access key. To store another key, run rackwright backup login.',
 });
 
-const bucketUnwell = defineFault<{ address: string; says: string }>('agent/bucket-unwell', {
+const bucketServerError = defineFault<{ address: string; says: string }>('agent/bucket-unwell', {
   kind: 'environment',
   title: ({ address, says }) => `S3 server error for ${address}: ${says}`,
   state: () => 'Local backups are unchanged.',
@@ -36,7 +36,7 @@ export interface Bucket {
   readonly remove: (name: string, signal: AbortSignal) => Promise<void>;
 }
 
-const ofNothing = createHash('sha256').digest('hex');
+const emptyBodySha256 = createHash('sha256').digest('hex');
 
 /**
  * Opens a bucket using only the S3 calls that every server supports: ListObjectsV2, GetObject, PutObject (at most 5 GB)
@@ -44,20 +44,20 @@ const ofNothing = createHash('sha256').digest('hex');
  */
 export function openBucket(
   { endpoint, name: bucket, region }: BucketSettings,
-  login: BucketLogin,
+  login: BucketCredentials,
   { openHttp, clock }: { readonly openHttp: OpenHttp; readonly clock: Pick<Clock, 'now'> },
 ): Bucket {
   const addressOf = (name: string) => `${endpoint}/${bucket}/${name}`;
-  const ask = async (
+  const send = async (
     asked: Pick<BucketRequest, 'method' | 'url'> & { readonly file?: ReadableFile; readonly bodySha256?: string },
     signal: AbortSignal,
   ): Promise<HttpDownload> => {
-    const { method, url, file, bodySha256 = ofNothing } = asked;
+    const { method, url, file, bodySha256 = emptyBodySha256 } = asked;
     const headers = signRequest({ method, url, bodySha256 }, login, { region, at: clock.now() });
     const answer = await openHttp({ method, url: url.href, headers, ...(file && { file }) }, signal);
     if (answer.status >= 200 && answer.status < 300) return answer;
-    const says = saidBy(answer.status, await textOf(answer));
-    throw (answer.status >= 500 ? bucketUnwell : bucketRefused)({ address: `${url.origin}${url.pathname}`, says });
+    const says = describeS3Error(answer.status, await textOf(answer));
+    throw (answer.status >= 500 ? bucketServerError : bucketRefused)({ address: `${url.origin}${url.pathname}`, says });
   };
   const urlOf = (name: string) => new URL(addressOf(name));
   return {
@@ -71,26 +71,26 @@ export function openBucket(
           prefix: start,
           ...(next && { 'continuation-token': next }),
         }).toString();
-        const page = await textOf(await ask({ method: 'GET', url }, signal));
+        const page = await textOf(await send({ method: 'GET', url }, signal));
         names.push(...[...page.matchAll(/<Key>([^<]*)<\/Key>/g)].map(([, name = '']) => name));
         next = /<NextContinuationToken>([^<]+)</.exec(page)?.[1];
       }
       return names;
     },
     async put(name, file, sha256, signal) {
-      await textOf(await ask({ method: 'PUT', url: urlOf(name), file, bodySha256: sha256 }, signal));
+      await textOf(await send({ method: 'PUT', url: urlOf(name), file, bodySha256: sha256 }, signal));
     },
     async *read(name, signal) {
-      yield* (await ask({ method: 'GET', url: urlOf(name) }, signal)).body;
+      yield* (await send({ method: 'GET', url: urlOf(name) }, signal)).body;
     },
     async remove(name, signal) {
-      await textOf(await ask({ method: 'DELETE', url: urlOf(name) }, signal));
+      await textOf(await send({ method: 'DELETE', url: urlOf(name) }, signal));
     },
   };
 }
 
 /** Formats an S3 error response, such as `NoSuchBucket: The specified bucket does not exist (404)`. */
-function saidBy(status: number, text: string): string {
+function describeS3Error(status: number, text: string): string {
   const [code, message] = ['Code', 'Message'].map((tag) => new RegExp(`<${tag}>([^<]*)</${tag}>`).exec(text)?.[1]);
   return `${[code, message].filter((part) => part).join(': ') || 'no reason given'} (${status})`;
 }

@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import type { BucketLogin } from '../../../../rack/memory/sealed/bucket-login.ts';
+import type { BucketCredentials } from '../../../../rack/memory/sealed/bucket-login.ts';
 
 export interface BucketRequest {
   readonly method: 'GET' | 'PUT' | 'DELETE';
@@ -14,7 +14,7 @@ export interface BucketRequest {
  */
 export function signRequest(
   { method, url, bodySha256 }: BucketRequest,
-  { keyId, secret }: BucketLogin,
+  { keyId, secret }: BucketCredentials,
   { region, at }: { readonly region: string; readonly at: Date },
 ): Readonly<Record<string, string>> {
   const time = at.toISOString().replaceAll(/[-:]|\.\d+/g, '');

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { defineFault } from '../../../../core/fault.ts';
 import type { Clock, InScratchFolder, RunProgram } from '../../../../core/ports.ts';
-import { findBackups, isMisdated, type StoredBackup } from '../list-backups.ts';
+import { findBackups, isFutureDated, type StoredBackup } from '../list-backups.ts';
 import { openBackup } from '../open-backup.ts';
-import { type BackupPorts, readBackup } from '../read-backup.ts';
-import { type LastDrill, noteDrill } from './last-drill.ts';
-import { rememberingFailure } from './last-failure.ts';
+import { type BackupPorts, verifyBackup } from '../read-backup.ts';
+import { type LastDrill, saveLastDrill } from './last-drill.ts';
+import { recordingFailure } from './last-failure.ts';
 import { restoreFailed, restoreWithEtcd } from './restore-with-etcd.ts';
 
 const noBackupYet = defineFault<{ rack: string; folder: string }>('agent/no-backup-yet', {
@@ -38,24 +38,24 @@ export interface DrillPorts extends BackupPorts {
 export async function drillRestore(drill: DrillRestore, ports: DrillPorts): Promise<LastDrill> {
   const { rack, folder } = drill;
   const all = await findBackups({ rack, folder }, ports);
-  const newest = all.find((one) => !isMisdated(one, ports.clock)) ?? all[0];
+  const newest = all.find((one) => !isFutureDated(one, ports.clock)) ?? all[0];
   if (newest === undefined) throw noBackupYet({ rack, folder });
-  return rememberingFailure('drill', drill, ports.files, () => tryBackup(newest, drill, ports));
+  return recordingFailure('drill', drill, ports.files, () => testRestore(newest, drill, ports));
 }
 
-async function tryBackup(
+async function testRestore(
   { path, takenAt }: StoredBackup,
   { stateDirectory, identities, signal }: DrillRestore,
   ports: DrillPorts,
 ): Promise<LastDrill> {
-  const { revision } = await readBackup(path, identities, ports);
+  const { revision } = await verifyBackup(path, identities, ports);
   const restored = await ports.inScratchFolder(async (scratch) => {
     const file = join(scratch, 'snapshot.db');
-    const clear = await ports.largeFiles.append(file, 0o600);
+    const plaintext = await ports.largeFiles.append(file, 0o600);
     try {
-      for await (const piece of openBackup(path, identities, ports.files)) await clear.write(piece);
+      for await (const piece of openBackup(path, identities, ports.files)) await plaintext.write(piece);
     } finally {
-      await clear.close();
+      await plaintext.close();
     }
     return restoreWithEtcd({ folder: scratch, file, signal }, ports);
   });
@@ -63,6 +63,6 @@ async function tryBackup(
     throw restoreFailed({ by: restored.by, says: `restored revision ${restored.revision}, expected ${revision}` });
   const how = 'missing' in restored ? { onlyRead: restored.missing } : { by: restored.by, keys: restored.keys };
   const drill = { at: ports.clock.now().toISOString(), backup: path, takenAt, revision, ...how };
-  await noteDrill(stateDirectory, drill, ports.files);
+  await saveLastDrill(stateDirectory, drill, ports.files);
   return drill;
 }

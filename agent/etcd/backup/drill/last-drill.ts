@@ -21,11 +21,11 @@ export type LastDrill = z.output<typeof drillSchema>;
 // Stored outside the journal, which has a single writer: a restore test must not wait for that lock.
 const pathIn = (stateDirectory: string) => `${stateDirectory}/drill.json`;
 
-export const noteDrill = (stateDirectory: string, drill: LastDrill, files: Pick<Files, 'writeAtomically'>) =>
+export const saveLastDrill = (stateDirectory: string, drill: LastDrill, files: Pick<Files, 'writeAtomically'>) =>
   files.writeAtomically(pathIn(stateDirectory), `${JSON.stringify(drill)}\n`, 0o600);
 
 /** Returns `undefined` if no restore test has succeeded yet or its record is unreadable. */
-export async function recallDrill(
+export async function readLastDrill(
   stateDirectory: string,
   files: Pick<Files, 'readText'>,
 ): Promise<LastDrill | undefined> {

@@ -2,17 +2,17 @@ import { faultFrom } from '../../../../core/fault.ts';
 import type { Files } from '../../../../core/ports.ts';
 
 /** A task that follows a backup: the restore test, or the upload to the bucket. */
-type Chore = 'drill' | 'copy';
+type BackupTask = 'drill' | 'copy';
 
-const pathOf = (chore: Chore, stateDirectory: string) => `${stateDirectory}/${chore}-failed.txt`;
+const pathOf = (chore: BackupTask, stateDirectory: string) => `${stateDirectory}/${chore}-failed.txt`;
 
 /** Returns the error of the task's last run, or `undefined` if it succeeded or never ran. */
-export const recallFailure = async (chore: Chore, stateDirectory: string, files: Pick<Files, 'readText'>) =>
+export const readLastFailure = async (chore: BackupTask, stateDirectory: string, files: Pick<Files, 'readText'>) =>
   (await files.readText(pathOf(chore, stateDirectory))) || undefined;
 
 /** Runs the task and records a failure for `status` until it next succeeds. An interruption counts as neither. */
-export async function rememberingFailure<Result>(
-  chore: Chore,
+export async function recordingFailure<Result>(
+  chore: BackupTask,
   { stateDirectory, signal }: { readonly stateDirectory: string; readonly signal: AbortSignal },
   files: Pick<Files, 'readText' | 'writeAtomically'>,
   work: () => Promise<Result>,
@@ -23,6 +23,6 @@ export async function rememberingFailure<Result>(
     if (!signal.aborted) await keep(faultFrom(thrown).message).catch(() => undefined);
     throw thrown;
   });
-  if ((await recallFailure(chore, stateDirectory, files)) !== undefined) await keep('');
+  if ((await readLastFailure(chore, stateDirectory, files)) !== undefined) await keep('');
   return result;
 }

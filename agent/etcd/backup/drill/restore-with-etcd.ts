@@ -28,7 +28,7 @@ export interface RestoreWithEtcd {
   readonly signal: AbortSignal;
 }
 
-const patience = minutes(2);
+const startTimeout = minutes(2);
 const statusSchema = z.tuple([z.object({ Status: z.object({ header: z.object({ revision: z.number() }) }) })]);
 /** etcdctl omits `count` when it is zero. */
 const rangeSchema = z.object({ count: z.number().default(0) });
@@ -53,10 +53,10 @@ export async function restoreWithEtcd(
   const by = `etcd ${/Version: (\S+)/.exec(version.output)?.[1] ?? '(unknown version)'}`;
 
   const data = ['--name', 'drill', '--data-dir', 'data'];
-  const words = ['snapshot', 'restore', file, ...data, ...member];
-  let restored = await run('etcdutl', ...words);
+  const restoreArgs = ['snapshot', 'restore', file, ...data, ...member];
+  let restored = await run('etcdutl', ...restoreArgs);
   // Up to v3.5, etcdctl can restore snapshots too.
-  if (restored.exitCode === undefined) restored = await run('etcdctl', ...words);
+  if (restored.exitCode === undefined) restored = await run('etcdctl', ...restoreArgs);
   if (restored.exitCode === undefined) return { missing: 'etcdutl is not installed on this computer' };
   if (restored.exitCode !== 0) throw restoreFailed({ by, says: lastLine(restored.output) });
 
@@ -69,19 +69,19 @@ export async function restoreWithEtcd(
   ).then(({ output }) => {
     ended = output;
   });
-  const ask = (...asked: readonly string[]) => run('etcdctl', '--endpoints', clients, ...asked, '-w', 'json');
+  const etcdctl = (...asked: readonly string[]) => run('etcdctl', '--endpoints', clients, ...asked, '-w', 'json');
   try {
     const since = clock.monotonic();
-    let status = await ask('endpoint', 'status');
+    let status = await etcdctl('endpoint', 'status');
     while (status.exitCode !== 0) {
       if (status.exitCode === undefined) return { missing: 'etcdctl is not installed on this computer' };
       if (ended !== undefined && /downgrade/.test(ended)) return { missing: `${by} is older than the cluster's etcd` };
-      if (ended !== undefined || clock.monotonic() - since > patience)
+      if (ended !== undefined || clock.monotonic() - since > startTimeout)
         throw restoreFailed({ by, says: lastLine(ended ?? status.output) });
       await clock.sleep(seconds(0.5), signal);
-      status = await ask('endpoint', 'status');
+      status = await etcdctl('endpoint', 'status');
     }
-    const range = await ask('get', '', '--from-key', '--keys-only', '--limit=1');
+    const range = await etcdctl('get', '', '--from-key', '--keys-only', '--limit=1');
     if (range.exitCode !== 0) throw restoreFailed({ by, says: lastLine(range.output) });
     const [{ Status }] = statusSchema.parse(JSON.parse(lastLine(status.output)));
     return { by, revision: Status.header.revision, keys: rangeSchema.parse(JSON.parse(lastLine(range.output))).count };

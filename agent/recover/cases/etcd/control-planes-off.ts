@@ -1,12 +1,12 @@
 import { blocked, done, type Step } from '../../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine.ts';
-import { ensureSwitched } from '../../../../rack/power/ensure-switched.ts';
-import { switchOn } from '../../../../rack/power/switch-on.ts';
+import { requirePowerControl } from '../../../../rack/power/ensure-switched.ts';
+import { powerOnStep } from '../../../../rack/power/switch-on.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { bringBackStepId, startsWithin } from '../../looking/look-at-switches.ts';
+import { bootTimeout, bringBackStepId } from '../../looking/look-at-switches.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
 import { quorumLost } from './quorum-lost.ts';
 
@@ -38,22 +38,22 @@ export const controlPlanesOff: RecoveryCase = {
   },
   async recover(rack, _finding, { approval }, facts) {
     const machines = awaited(facts).map(([name]) => ensureMachine(rack.options.rackFile.spec, name));
-    const plan = (await Promise.all(machines.map((entry) => bringBack(rack, entry)))).flat();
+    const plan = (await Promise.all(machines.map((entry) => powerOnSteps(rack, entry)))).flat();
     const proposal = await proposeSteps(rack, plan, { machines, approval, done: 'etcd has quorum again' });
     return runProposal(rack, { ...proposal, next: 'rackwright status' });
   },
 };
 
-async function bringBack(rack: OpenRack, entry: MachineSpec): Promise<readonly Step[]> {
+async function powerOnSteps(rack: OpenRack, entry: MachineSpec): Promise<readonly Step[]> {
   const { name } = entry;
-  const power = ensureSwitched(entry, await rack.power(entry));
-  const on = { ...switchOn({ entry, power, after: [], clock: rack.ports.clock }), id: bringBackStepId(name) };
+  const power = requirePowerControl(entry, await rack.power(entry));
+  const on = { ...powerOnStep({ entry, power, after: [], clock: rack.ports.clock }), id: bringBackStepId(name) };
   const votes: Step = {
     id: `votes-again/${name}`,
     title: `Wait for etcd on ${name} to have a leader`,
     machine: name,
     after: [on.id],
-    timeout: startsWithin,
+    timeout: bootTimeout,
     async check(_past, signal) {
       const { leader } = await rack.cluster.talos(entry, (client) => client.etcdStatus({ signal }));
       return leader === undefined ? blocked('has no leader') : done;

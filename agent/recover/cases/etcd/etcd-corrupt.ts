@@ -2,18 +2,18 @@ import { corruptMembers } from '../../../../rack/access/corrupt-members.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
 import { corruptMemberPlan } from '../../../etcd/member/corrupt-member-plan.ts';
-import { memberSite } from '../../../etcd/member/member-site.ts';
-import { told } from '../../../status/cluster-facts.ts';
+import { memberDeps } from '../../../etcd/member/member-site.ts';
+import { responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
-import { byHand } from '../by-hand.ts';
+import { manualRecovery } from '../by-hand.ts';
 
 const errorsOf = ({ machines }: RecoveryFacts) => [
-  ...new Set(machines.flatMap(({ etcd }) => told(etcd)?.errors ?? [])),
+  ...new Set(machines.flatMap(({ etcd }) => responseOf(etcd)?.errors ?? [])),
 ];
 
 /** Returns the single member that the CORRUPT alarm names. `seat` is absent if it has already left. */
-function culpritOf(facts: RecoveryFacts) {
+function corruptMemberOf(facts: RecoveryFacts) {
   const [id, ...more] = corruptMembers(errorsOf(facts));
   if (id === undefined || id === 0n || more.length > 0) return undefined;
   return { id, seat: etcdMembership(facts).members.find((one) => (one.id ?? one.voice?.id) === id) };
@@ -27,20 +27,20 @@ export const etcdCorrupt: RecoveryCase = {
       .filter((error) => error.includes('CORRUPT'))
       .map((error) => error.trim());
     if (evidence.length === 0) return undefined;
-    const machine = culpritOf(facts)?.seat?.machine?.name;
+    const machine = corruptMemberOf(facts)?.seat?.machine?.name;
     const says = `etcd has detected corrupt data on ${machine ?? 'a member'} and rejects writes`;
     return { says, evidence, ...(machine === undefined ? {} : { machine }) };
   },
   async recover(rack, { says, machine }, { approval }, facts) {
-    const culprit = culpritOf(facts);
+    const culprit = corruptMemberOf(facts);
     if (culprit === undefined)
-      throw byHand({
+      throw manualRecovery({
         says: `${says}; the alarm does not identify a single member`,
         remedy:
           "Do not disarm the alarm yet. talosctl logs etcd on the leader shows each member's hash. Remove the members that differ from the majority (talosctl etcd leave), then run talosctl etcd alarm disarm and rackwright recover.",
       });
     const { id, seat } = culprit;
-    const deps = memberSite(rack);
+    const deps = memberDeps(rack);
     const machines = deps.controlPlanes.filter(({ name }) => name === machine);
     const entry = seat?.voice === undefined ? undefined : machines[0];
     const plan = corruptMemberPlan({ id, entry, name: machine ?? `member ${id.toString(16)}` }, deps);

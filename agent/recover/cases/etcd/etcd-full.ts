@@ -22,5 +22,5 @@ export const etcdFull: RecoveryCase = {
       evidence: full,
     };
   },
-  recover: async (rack, _finding, wish) => runProposal(rack, await proposeDefragment(rack, wish)),
+  recover: async (rack, _finding, policy) => runProposal(rack, await proposeDefragment(rack, policy)),
 };

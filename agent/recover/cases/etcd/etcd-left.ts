@@ -1,20 +1,20 @@
 import { runReboot } from '../../../power/reboot/run-reboot.ts';
-import { told } from '../../../status/cluster-facts.ts';
+import { responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
-import { ailment } from '../ailment.ts';
+import { perMachineCase } from '../ailment.ts';
 
 /**
  * A running control plane is not an etcd member. It rejoins automatically on its next boot, so it cannot be treated as
  * removed.
  */
-export const etcdLeft: RecoveryCase = ailment({
+export const etcdLeft: RecoveryCase = perMachineCase({
   kind: 'etcd-left',
   seenBy({ name, role, talos }, { machines, memory, installing = [] }) {
     const { members, hasLeader } = etcdMembership({ machines });
     // A removed machine does not count as installed, so this case never lets it rejoin.
-    const isOurs = told(memory)?.installed.has(name) === true && !installing.includes(name);
-    const isUp = ['running', 'booting'].includes(told(talos)?.stage ?? '');
+    const isOurs = responseOf(memory)?.installed.has(name) === true && !installing.includes(name);
+    const isUp = ['running', 'booting'].includes(responseOf(talos)?.stage ?? '');
     return hasLeader &&
       role === 'controlplane' &&
       isOurs &&
@@ -24,10 +24,10 @@ export const etcdLeft: RecoveryCase = ailment({
       : undefined;
   },
   says: 'is a running control plane, but not an etcd member (to keep it out: rackwright node remove)',
-  recover: (rack, { machine = '' }, wish) => runReboot(rack, machine, wish),
+  recover: (rack, { machine = '' }, policy) => runReboot(rack, machine, policy),
 });
 
-export const rebootUnfinished: RecoveryCase = ailment({
+export const rebootUnfinished: RecoveryCase = perMachineCase({
   kind: 'reboot-unfinished',
   seenBy: ({ name }, { rebooting = [] }) => (rebooting.includes(name) ? 'recorded in the journal' : undefined),
   says: 'has an unfinished reboot and has not been returned to service',

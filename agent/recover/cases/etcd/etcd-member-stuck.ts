@@ -1,15 +1,15 @@
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { memberSite } from '../../../etcd/member/member-site.ts';
+import { memberDeps } from '../../../etcd/member/member-site.ts';
 import { stuckMemberPlan } from '../../../etcd/member/stuck-member-plan.ts';
-import { told } from '../../../status/cluster-facts.ts';
-import { type EtcdSeat, etcdMembership } from '../../../status/etcd-membership.ts';
+import { responseOf } from '../../../status/cluster-facts.ts';
+import { type EtcdMemberState, etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
 
 function stuckOf(facts: RecoveryFacts) {
   const { members, hasLeader } = etcdMembership(facts);
-  const isDown = ({ voice, machine }: EtcdSeat) =>
-    voice === undefined && ['running', 'booting'].includes(told(machine?.talos)?.stage ?? '');
+  const isDown = ({ voice, machine }: EtcdMemberState) =>
+    voice === undefined && ['running', 'booting'].includes(responseOf(machine?.talos)?.stage ?? '');
   const seat = members.find(({ isLearner }) => isLearner) ?? members.find(isDown);
   return hasLeader && seat?.id !== undefined ? { ...seat, id: seat.id } : undefined;
 }
@@ -31,7 +31,7 @@ export const etcdMemberStuck: RecoveryCase = {
     );
   },
   async recover(rack, { machine }, { approval }, facts) {
-    const deps = memberSite(rack);
+    const deps = memberDeps(rack);
     const seat = stuckOf(facts);
     const machines = deps.controlPlanes.filter(({ name }) => name === machine);
     const losing = { names: machines.map(({ name }) => name), does: 'discards the etcd data on' };

@@ -5,33 +5,33 @@ import type { ClusterAccess } from '../../../../rack/access/cluster-access.ts';
 import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { handOver } from '../../../disruption/forfeit-leadership.ts';
+import { forfeitEtcdLeadership } from '../../../disruption/forfeit-leadership.ts';
 import { etcdLeader } from '../../../upgrade/talos/etcd-leader.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
-import { ailment } from '../ailment.ts';
-import { byHand } from '../by-hand.ts';
+import { perMachineCase } from '../ailment.ts';
+import { manualRecovery } from '../by-hand.ts';
 
 /** One or two slow syncs can be caused by a defragmentation or by unpacking an image. */
-const tooOften = 3;
+const slowSyncThreshold = 3;
 
 /**
  * A member's disk is too slow. If that member leads, every write waits for it, so leadership is moved. The disk itself
  * is left to the operator.
  */
-export const etcdSlow: RecoveryCase = ailment({
+export const etcdSlow: RecoveryCase = perMachineCase({
   kind: 'etcd-slow',
   seenBy({ name }, { slowSyncs }) {
     const waits = slowSyncs?.get(name) ?? [];
-    return waits.length < tooOften
+    return waits.length < slowSyncThreshold
       ? undefined
       : `${waits.length} slow fdatasync calls in 10 minutes, the last taking ${waits.at(-1) ?? ''}`;
   },
   says: 'has a disk that is too slow for etcd',
   async recover(rack, { machine = '', says }, { approval }, { slowSyncs = new Map<string, readonly string[]>() }) {
-    const slow = [...slowSyncs].filter(([, waits]) => waits.length >= tooOften).map(([name]) => name);
+    const slow = [...slowSyncs].filter(([, waits]) => waits.length >= slowSyncThreshold).map(([name]) => name);
     const leader = (await etcdLeader(rack)) ?? '';
     const remedy = `Move other writers off the system disk of ${slow.join(', ')}, or replace the disk: rackwright describe machine ${machine} identifies it`;
-    if (!slow.includes(leader) || slow.length === slowSyncs.size) throw byHand({ says, remedy });
+    if (!slow.includes(leader) || slow.length === slowSyncs.size) throw manualRecovery({ says, remedy });
     const entry = ensureMachine(rack.options.rackFile.spec, leader);
     const wish = { machines: [entry], approval, done: `${leader} is no longer the etcd leader. ${remedy}` };
     return runProposal(rack, await proposeSteps(rack, [stepDown(entry, rack.cluster)], wish));
@@ -49,5 +49,5 @@ const stepDown = (entry: MachineSpec, { talos }: ClusterAccess): Step => ({
     if (leader === undefined) return blocked('has no leader');
     return leader === memberId ? todo('is the leader') : done;
   },
-  apply: (_found, signal) => talos(entry, (client) => handOver(client, signal)),
+  apply: (_found, signal) => talos(entry, (client) => forfeitEtcdLeadership(client, signal)),
 });

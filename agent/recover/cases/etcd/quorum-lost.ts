@@ -1,4 +1,4 @@
-import { isSilent, told } from '../../../status/cluster-facts.ts';
+import { isNoResponse, responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 import { runRestore } from '../../restore/run-restore.ts';
@@ -14,15 +14,15 @@ export const quorumLost: RecoveryCase = {
     return {
       says: `etcd quorum lost: ${answering.length}/${members.length} members reachable, ${majority} required. Workloads keep running, but nothing in the cluster can change`,
       evidence: controlPlanes.map(({ name, address, talos, etcd }) => {
-        const own = told(etcd);
+        const own = responseOf(etcd);
         if (own !== undefined) return `${name}: its etcd responds, but has no leader`;
-        if (!isSilent(talos)) return `${name}: Talos is reachable, but etcd is not`;
+        if (!isNoResponse(talos)) return `${name}: Talos is reachable, but etcd is not`;
         const isOn = (facts.switches?.get(name) ?? 'off') !== 'off';
         return `${name}: ${address}: ${talos.silence}${isOn ? '; its power control reports on, so it may be healthy behind a network fault' : ''}`;
       }),
     };
   },
-  recover: (rack, _finding, wish) => runRestore(rack, wish, 'anew'),
+  recover: (rack, _finding, policy) => runRestore(rack, policy, 'anew'),
 };
 
 /** A restore was interrupted after it requested the bootstrap. etcd may look healthy by now. */
@@ -35,5 +35,5 @@ export const restoreUnfinished: RecoveryCase = {
         `journal: ${restore === 'told' ? 'etcd bootstrap from the backup was requested' : 'Flux and LINSTOR have not been resumed'}`,
       ],
     },
-  recover: (rack, _finding, wish) => runRestore(rack, wish, 'go-on'),
+  recover: (rack, _finding, policy) => runRestore(rack, policy, 'go-on'),
 };

@@ -16,7 +16,7 @@ const fluxDiffers = defineFault<{ differences: readonly string[] }>('agent/flux-
 });
 
 /** The fields that determine what Flux applies. Everything else follows from them once the source is fetched again. */
-const decisive = [
+const comparedFields = [
   ['source', 'url'],
   ...['branch', 'tag', 'semver', 'name', 'commit', 'digest'].map((key) => ['source', 'ref', key] as const),
   ['source', 'suspend'],
@@ -51,15 +51,15 @@ async function compareSource(source: FluxSource, client: KubeClient, signal: Abo
       differences.push(`the backup has no ${kind} ${metadata.name}`);
       continue;
     }
-    for (const [, ...path] of decisive.filter(([of]) => of === which)) {
-      const [is, should] = [restored, wanted].map((one) => wordFor(dig(one, 'spec', ...path)));
+    for (const [, ...path] of comparedFields.filter(([of]) => of === which)) {
+      const [is, should] = [restored, wanted].map((one) => formatValue(dig(one, 'spec', ...path)));
       if (is !== should) differences.push(`${path.join('.')} of ${kind} ${metadata.name} is ${is}, not ${should}`);
     }
   }
   return differences;
 }
 
-const wordFor = (value: unknown) => (value === undefined || value === false ? 'unset' : JSON.stringify(value));
+const formatValue = (value: unknown) => (value === undefined || value === false ? 'unset' : JSON.stringify(value));
 
 const comparePlatform = async (spec: RackSpec, client: KubeClient) => [
   ...new Set(

@@ -6,7 +6,7 @@ import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { releaseStepId } from '../../../../rack/memory/etcd-restore.ts';
 
 /** Annotation on a paused Deployment, holding the replica count to restore. */
-const mark = 'rackwright.dev/held-replicas';
+const pausedReplicasAnnotation = 'rackwright.dev/held-replicas';
 
 /**
  * The controllers, by label. Each would scale the next one up again, so they are paused in this order and resumed in
@@ -22,7 +22,7 @@ const controllers = [
  * Step that scales Flux and the LINSTOR controller to zero, because their state is as old as the backup. Volumes in use
  * keep working without them.
  */
-export const holdControllers = (kube: UseKube, after: readonly string[]): Step =>
+export const pauseControllers = (kube: UseKube, after: readonly string[]): Step =>
   defineStep<readonly KubeObject[]>({
     id: 'hold-controllers',
     title: 'Pause Flux and LINSTOR',
@@ -41,18 +41,19 @@ export const holdControllers = (kube: UseKube, after: readonly string[]): Step =
   });
 
 /** Step that scales the paused controllers back up. A Deployment that was already at zero stays there. */
-export const releaseControllers = (kube: UseKube, after: readonly string[]): Step =>
+export const resumeControllers = (kube: UseKube, after: readonly string[]): Step =>
   defineStep<readonly KubeObject[]>({
     id: releaseStepId,
     title: 'Resume LINSTOR and Flux',
     after,
     timeout: minutes(10),
     async check(_past, signal) {
-      const held = (await listControllers(kube, signal)).filter((one) => heldOf(one) !== undefined);
+      const held = (await listControllers(kube, signal)).filter((one) => pausedReplicasOf(one) !== undefined);
       return held.length === 0 ? done : todo(`paused: ${namesOf(held)}`, { found: held.toReversed() });
     },
     async apply(held, signal) {
-      for (const one of held) await kube((client) => client.change(scaled(one, Number(heldOf(one)), null), signal));
+      for (const one of held)
+        await kube((client) => client.change(scaled(one, Number(pausedReplicasOf(one)), null), signal));
     },
   });
 
@@ -71,7 +72,7 @@ const notServed = defineFault<undefined>('agent/deployments-not-served', {
 });
 
 const replicasOf = (deployment: KubeObject) => Number(dig(deployment, 'spec', 'replicas') ?? 1);
-const heldOf = ({ metadata }: KubeObject) => metadata.annotations?.[mark];
+const pausedReplicasOf = ({ metadata }: KubeObject) => metadata.annotations?.[pausedReplicasAnnotation];
 const namesOf = (all: readonly KubeObject[]) => all.map(({ metadata }) => metadata.name).join(', ');
 
 /** Builds a merge patch, in which `null` removes the annotation. */
@@ -79,6 +80,6 @@ const scaled = ({ metadata: { name, namespace } }: KubeObject, replicas: number,
   ({
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: { name, namespace, annotations: { [mark]: held } },
+    metadata: { name, namespace, annotations: { [pausedReplicasAnnotation]: held } },
     spec: { replicas },
   }) as KubeObject;

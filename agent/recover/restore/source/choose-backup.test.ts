@@ -8,7 +8,7 @@ import { nodeFiles } from '../../../../bin/adapters/files/node-files.ts';
 import { databaseOf } from '../../../../simulator/etcd/etcd-snapshot.ts';
 import { EtcdCluster } from '../../../../simulator/etcd/sim-etcd.ts';
 import { seededRandom } from '../../../../simulator/seeded-random.ts';
-import { createSealIdentity, sealStream } from '../../../../talos/index.ts';
+import { createAgeIdentity, encryptStream } from '../../../../talos/index.ts';
 import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
 import { backupNameOf } from '../../../etcd/backup/backup-name.ts';
 import { chooseBackup } from './choose-backup.ts';
@@ -22,9 +22,9 @@ function snapshotAt(revision: number): Readable {
 it('looks past any number of future-dated backups', async () => {
   const folder = await mkdtemp(`${tmpdir()}/rackwright-choose-`);
   onTestFinished(() => rm(folder, { recursive: true }));
-  const [clock, identity] = [new VirtualClock(), await createSealIdentity()];
+  const [clock, identity] = [new VirtualClock(), await createAgeIdentity()];
   const keep = (at: Date, revision: number) =>
-    writeFile(`${folder}/${backupNameOf('lab', at)}`, sealStream(snapshotAt(revision), identity));
+    writeFile(`${folder}/${backupNameOf('lab', at)}`, encryptStream(snapshotAt(revision), identity));
   for (const day of [1, 2, 3, 4, 5]) await keep(new Date(`2099-01-0${day}`), day);
   await keep(clock.now(), 90);
   const ports = { clock, files: nodeFiles, largeFiles: nodeLargeFiles };

@@ -1,11 +1,11 @@
 import type { EtcdSnapshot } from '../../../../cluster/index.ts';
 import { Fault } from '../../../../core/fault.ts';
 import type { Clock } from '../../../../core/ports.ts';
-import { findBackups, isMisdated, type StoredBackup } from '../../../etcd/backup/list-backups.ts';
-import { type BackupPorts, readBackup } from '../../../etcd/backup/read-backup.ts';
+import { findBackups, isFutureDated, type StoredBackup } from '../../../etcd/backup/list-backups.ts';
+import { type BackupPorts, verifyBackup } from '../../../etcd/backup/read-backup.ts';
 
 /** A backup that was just verified. */
-export interface WholeBackup extends StoredBackup {
+export interface VerifiedBackup extends StoredBackup {
   readonly content: EtcdSnapshot;
 }
 
@@ -18,16 +18,16 @@ export async function chooseBackup(
   { members, ...of }: Parameters<typeof findBackups>[0] & { readonly members: number },
   identities: readonly string[],
   ports: BackupPorts & { readonly clock: Pick<Clock, 'now'> },
-): Promise<WholeBackup | undefined> {
-  const whole: WholeBackup[] = [];
+): Promise<VerifiedBackup | undefined> {
+  const verified: VerifiedBackup[] = [];
   for (const backup of await findBackups(of, ports)) {
-    const content = await readBackup(backup.path, identities, ports).catch((thrown: unknown) => {
+    const content = await verifyBackup(backup.path, identities, ports).catch((thrown: unknown) => {
       if (thrown instanceof Fault) return undefined;
       throw thrown;
     });
-    if (content !== undefined) whole.push({ ...backup, content });
-    const dated = whole.filter((one) => !isMisdated(one, ports.clock));
+    if (content !== undefined) verified.push({ ...backup, content });
+    const dated = verified.filter((one) => !isFutureDated(one, ports.clock));
     if (new Set(dated.map((one) => one.content.revision)).size > members) break;
   }
-  return whole.toSorted((one, other) => other.content.revision - one.content.revision)[0];
+  return verified.toSorted((one, other) => other.content.revision - one.content.revision)[0];
 }

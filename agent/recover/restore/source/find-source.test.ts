@@ -6,15 +6,15 @@ import { nodeLargeFiles } from '../../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../../bin/adapters/files/node-files.ts';
 import { healthySpec as spec } from '../../../../installer/checks/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
-import { createSealIdentity } from '../../../../talos/index.ts';
+import { createAgeIdentity } from '../../../../talos/index.ts';
 import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
-import { findSource } from './find-source.ts';
+import { findRestoreSource } from './find-source.ts';
 
 it("saves a corrupt survivor's data, but restores only from an intact one", async () => {
   const stateDirectory = await mkdtemp(`${tmpdir()}/rackwright-source-`);
   onTestFinished(() => rm(stateDirectory, { recursive: true }));
   const identityPath = `${stateDirectory}/identity`;
-  await writeFile(identityPath, await createSealIdentity(), { mode: 0o600 });
+  await writeFile(identityPath, await createAgeIdentity(), { mode: 0o600 });
   const from = (memberId: bigint) => {
     const client = {
       etcdStatus: async () => ({ memberId, errors: ['memberID:1 alarm:CORRUPT '] }),
@@ -33,7 +33,7 @@ it("saves a corrupt survivor's data, but restores only from an intact one", asyn
       ports: { files: nodeFiles, largeFiles: nodeLargeFiles, clock: new VirtualClock() },
       cluster: { talos: (_entry: unknown, use: (client: object) => unknown) => use(client) },
     };
-    return findSource(rack as unknown as OpenRack, spec.machines.slice(0, 1));
+    return findRestoreSource(rack as unknown as OpenRack, spec.machines.slice(0, 1));
   };
   await expect(from(1n)).rejects.toMatchObject({ code: 'agent/no-whole-backup' });
   expect(await readdir(`${stateDirectory}/backups/corrupt`)).toHaveLength(1);

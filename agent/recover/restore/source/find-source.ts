@@ -5,9 +5,9 @@ import { readIdentities } from '../../../../rack/memory/sealed/age-identities.ts
 import { identityMissing } from '../../../../rack/memory/sealed/secrets-faults.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import type { TalosClient } from '../../../../talos/index.ts';
-import { backupsIn } from '../../../etcd/backup/backup-site.ts';
-import { chooseBackup, type WholeBackup } from './choose-backup.ts';
-import { keepSurvivorData } from './keep-survivor-data.ts';
+import { backupDirectoryIn } from '../../../etcd/backup/backup-site.ts';
+import { chooseBackup, type VerifiedBackup } from './choose-backup.ts';
+import { saveSurvivorData } from './keep-survivor-data.ts';
 
 const noBackup = defineFault<{ folder: string }>('agent/no-whole-backup', {
   kind: 'operator',
@@ -22,10 +22,10 @@ const noBackup = defineFault<{ folder: string }>('agent/no-whole-backup', {
  * Saves the survivors' etcd data as backups, then chooses the backup to restore from. Saving needs no approval and is
  * never skipped before a restore. A dry run saves nothing and may find no backup. Fault `agent/no-whole-backup`.
  */
-export async function findSource(
+export async function findRestoreSource(
   { options, ports, cluster }: OpenRack,
   survivors: readonly MachineSpec[],
-): Promise<{ readonly backup: WholeBackup | undefined; readonly identities: readonly string[] }> {
+): Promise<{ readonly backup: VerifiedBackup | undefined; readonly identities: readonly string[] }> {
   const {
     rackFile: { spec },
     readOnly,
@@ -34,17 +34,17 @@ export async function findSource(
     stateDirectory,
     identityPath,
   } = options;
-  const folder = backupsIn(stateDirectory);
-  const [sealer, ...others] = await readIdentities(identityPath, ports.files);
-  if (sealer === undefined) throw identityMissing({ path: folder, identityPath });
-  const identities = [sealer, ...others] as const;
+  const folder = backupDirectoryIn(stateDirectory);
+  const [primaryIdentity, ...others] = await readIdentities(identityPath, ports.files);
+  if (primaryIdentity === undefined) throw identityMissing({ path: folder, identityPath });
+  const identities = [primaryIdentity, ...others] as const;
   for (const entry of readOnly ? [] : survivors) {
     const path = await cluster
       .talos(entry, async (client) => {
         // A corrupt member may have the highest revision, so save its data where it cannot be chosen as a backup.
         const into = (await isCorrupt(client, stop)) ? `${folder}/corrupt` : folder;
         await ports.files.makeDirectory(into, 0o700);
-        return keepSurvivorData(
+        return saveSurvivorData(
           { machine: entry.name, client },
           { spec, identities, folder: into, signal: stop },
           ports,

@@ -1,7 +1,7 @@
 import { snapshotOfDatabase } from '../../../../cluster/index.ts';
-import { askOwnEtcd } from '../../../../rack/access/ask-etcd.ts';
+import { readEtcdMembership } from '../../../../rack/access/ask-etcd.ts';
 import type { TalosClient } from '../../../../talos/index.ts';
-import { keepSnapshot, type SnapshotPlace } from '../../../etcd/backup/keep-snapshot.ts';
+import { type SnapshotDestination, saveSnapshot } from '../../../etcd/backup/keep-snapshot.ts';
 
 type Survivor = Pick<TalosClient, 'etcdStatus' | 'etcdSnapshot' | 'listFiles' | 'readFile'>;
 
@@ -10,15 +10,15 @@ type Survivor = Pick<TalosClient, 'etcdStatus' | 'etcdSnapshot' | 'listFiles' | 
  * that started without quorum, as after a power cut, serves no requests; its database file is then copied, which is
  * safe because nothing writes to it. Fault `cluster/etcd-snapshot-damaged`.
  */
-export async function keepSurvivorData(
+export async function saveSurvivorData(
   { machine, client }: { readonly machine: string; readonly client: Survivor },
-  place: SnapshotPlace,
-  ports: Parameters<typeof keepSnapshot>[2],
+  place: SnapshotDestination,
+  ports: Parameters<typeof saveSnapshot>[2],
 ): Promise<string | undefined> {
   const { signal, folder } = place;
   const keep = async (pieces: AsyncIterable<Uint8Array>) =>
-    (await keepSnapshot({ machine, pieces }, place, ports)).path;
-  const { kind } = await askOwnEtcd(client, signal);
+    (await saveSnapshot({ machine, pieces }, place, ports)).path;
+  const { kind } = await readEtcdMembership(client, signal);
   if (kind === 'none') return undefined;
   if (kind === 'member') return keep(client.etcdSnapshot({ signal }));
   const file = await ports.largeFiles.scratch(folder, client.readFile('/var/lib/etcd/member/snap/db', { signal }));

@@ -1,12 +1,12 @@
 import { plural } from '../../../../core/values/plural.ts';
 import { parseTimestamp } from '../../../../core/values/timestamp.ts';
-import type { WholeBackup } from './choose-backup.ts';
+import type { VerifiedBackup } from './choose-backup.ts';
 
 /**
  * Describes the period of changes that a restore loses. A snapshot taken just now may come from a member that was off
  * for a week.
  */
-export function whatIsLost(backup: WholeBackup | undefined, now: number): string {
+export function describeDataLoss(backup: VerifiedBackup | undefined, now: number): string {
   if (backup === undefined)
     return 'There is no backup yet. A real run starts by taking a snapshot from each member that is still reachable.';
   const { takenAt, path, content } = backup;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { faultFrom } from '../../../../core/fault.ts';
 import { healthySpec } from '../../../../installer/checks/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
-import type { SeenMachine } from '../look-at-systems.ts';
+import type { ObservedMachine } from '../look-at-systems.ts';
 import { ensureReleaseReady } from './ensure-release-ready.ts';
 
 const built = { image: { extensions: ['drbd'] }, disks: [] };
@@ -20,7 +20,10 @@ it.each([
     options: { rackFile: { spec }, emit: () => undefined },
     cluster: { kube: async () => ({ nodes: new Map([['n1', 'v1.35.0']]) }), talos: async () => config },
   } as unknown as OpenRack;
-  const seen = { entry: { name: 'n1' }, observation: { version: 'v1.13.9', ...observation } } as unknown as SeenMachine;
+  const seen = {
+    entry: { name: 'n1' },
+    observation: { version: 'v1.13.9', ...observation },
+  } as unknown as ObservedMachine;
   const said = await ensureReleaseReady(rack, [seen], 'v1.14.4').then(
     () => 'ready',
     (thrown: unknown) => faultFrom(thrown).message,

@@ -2,18 +2,22 @@ import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import { installerExtensions, kernelModulesIn } from '../../../../talos/index.ts';
 import { drbdDevices } from '../../../disruption/gates/drbd-devices.ts';
 import { readConfig } from '../../../status/drift/read-running.ts';
-import type { SeenMachine } from '../look-at-systems.ts';
-import { newsOf, type ReleaseFacts, releaseNeeds, releaseNotReady } from './release-needs.ts';
+import type { ObservedMachine } from '../look-at-systems.ts';
+import { noticeFor, type ReleaseFacts, releaseNotReady, releaseRequirements } from './release-needs.ts';
 
 /**
  * Checks that each machine meets the requirements of the target Talos version. It runs before the confirmation prompt,
  * because finding out after a drain would be too late. Fault `agent/release-not-ready`.
  */
-export async function ensureReleaseReady(rack: OpenRack, machines: readonly SeenMachine[], to: string): Promise<void> {
+export async function ensureReleaseReady(
+  rack: OpenRack,
+  machines: readonly ObservedMachine[],
+  to: string,
+): Promise<void> {
   const { emit, stop: signal } = rack.options;
   const { nodes, usesIpvs } = await readKubernetes(rack);
   const missing: string[] = [];
-  const news = new Set<string>();
+  const notices = new Set<string>();
   for (const { entry, observation } of machines) {
     const { version: from, image } = observation;
     const facts: ReleaseFacts = {
@@ -35,13 +39,13 @@ export async function ensureReleaseReady(rack: OpenRack, machines: readonly Seen
       const modules = config === undefined ? [] : kernelModulesIn(config);
       missing.push(...missingOf({ ...facts, modules }).map((what) => `${entry.name} ${what}`));
     }
-    news.add(newsOf(facts) ?? '');
+    notices.add(noticeFor(facts) ?? '');
   }
-  for (const reason of news) if (reason !== '') emit({ type: 'plan.doubted', reason });
+  for (const reason of notices) if (reason !== '') emit({ type: 'plan.doubted', reason });
   if (missing.length > 0) throw releaseNotReady({ missing, to });
 }
 
-const missingOf = (facts: ReleaseFacts) => releaseNeeds.flatMap((need) => need.missing(facts) ?? []);
+const missingOf = (facts: ReleaseFacts) => releaseRequirements.flatMap((need) => need.missing(facts) ?? []);
 
 interface NodeStatus {
   readonly nodeInfo?: { readonly kubeletVersion?: string };

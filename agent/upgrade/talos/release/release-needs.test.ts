@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { newsOf, type ReleaseFacts, releaseNeeds } from './release-needs.ts';
+import { noticeFor, type ReleaseFacts, releaseRequirements } from './release-needs.ts';
 
 const machine: ReleaseFacts = {
   from: 'v1.13.9',
@@ -10,7 +10,7 @@ const machine: ReleaseFacts = {
   usesIpvs: false,
 };
 const missing = (facts: Partial<ReleaseFacts>) =>
-  releaseNeeds.flatMap((need) => (need.missing({ ...machine, ...facts }) === undefined ? [] : [need.id]));
+  releaseRequirements.flatMap((need) => (need.missing({ ...machine, ...facts }) === undefined ? [] : [need.id]));
 
 describe('the requirements of a Talos version', () => {
   it.each([
@@ -38,7 +38,7 @@ describe('the requirements of a Talos version', () => {
   });
 
   it('announces the new etcd metrics port only when upgrading to v1.14', () => {
-    expect(newsOf({ from: 'v1.13.9', to: 'v1.14.8' })).toMatch(/2383/);
-    expect(newsOf({ from: 'v1.14.7', to: 'v1.14.8' })).toBeUndefined();
+    expect(noticeFor({ from: 'v1.13.9', to: 'v1.14.8' })).toMatch(/2383/);
+    expect(noticeFor({ from: 'v1.14.7', to: 'v1.14.8' })).toBeUndefined();
   });
 });

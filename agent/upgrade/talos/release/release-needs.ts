@@ -24,7 +24,7 @@ export interface ReleaseFacts {
   readonly usesIpvs: boolean;
 }
 
-interface ReleaseNeed {
+interface ReleaseRequirement {
   readonly id: string;
   /** Describes what is missing and how to fix it, or returns `undefined` if the requirement is met. */
   readonly missing: (facts: ReleaseFacts) => string | undefined;
@@ -34,7 +34,7 @@ interface ReleaseNeed {
  * Requirements that must be met before the first machine boots a new version. Otherwise it would look upgraded but be
  * broken.
  */
-export const releaseNeeds: readonly ReleaseNeed[] = [
+export const releaseRequirements: readonly ReleaseRequirement[] = [
   {
     // Talos rejects the whole config if it names an unsupported Kubernetes version.
     id: 'kubernetes-version',
@@ -77,13 +77,13 @@ export const releaseNeeds: readonly ReleaseNeed[] = [
 ];
 
 /** Changes that need action outside the cluster, by Talos minor version. */
-const releaseNews: Readonly<Record<number, string>> = {
+const releaseNotices: Readonly<Record<number, string>> = {
   14: 'From Talos v1.14, etcd serves /health and /metrics on port 2383 instead of 2379: update scrape configs and firewall rules.',
 };
 
 /** Returns the notice for the target version if the machine is moving to a new minor. */
-export const newsOf = ({ from, to }: Pick<ReleaseFacts, 'from' | 'to'>): string | undefined =>
-  minorNumber(to) > minorNumber(from) ? releaseNews[minorNumber(to)] : undefined;
+export const noticeFor = ({ from, to }: Pick<ReleaseFacts, 'from' | 'to'>): string | undefined =>
+  minorNumber(to) > minorNumber(from) ? releaseNotices[minorNumber(to)] : undefined;
 
 export const releaseNotReady = defineFault<{ missing: readonly string[]; to: string }>('agent/release-not-ready', {
   kind: 'operator',

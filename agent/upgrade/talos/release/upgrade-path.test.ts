@@ -1,37 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../../core/machines/machine.ts';
-import { ensureOneStep, releasesTo } from './upgrade-path.ts';
+import { ensureDirectUpgrade, upgradePathTo } from './upgrade-path.ts';
 
-describe('ensureOneStep', () => {
+describe('ensureDirectUpgrade', () => {
   it.each([
     ['v1.13.8', 'v1.13.9'],
     ['v1.13.9', 'v1.13.8'],
     ['v1.12.7', 'v1.13.9'],
   ])('allows %s to %s', (from, to) => {
-    expect(() => ensureOneStep('cp-1', from, to)).not.toThrow();
+    expect(() => ensureDirectUpgrade('cp-1', from, to)).not.toThrow();
   });
 
   it.each([
     ['v1.11.6', 'v1.13.9', /the latest v1\.12\.x first/],
     ['v1.14.8', 'v1.13.9', /a v1\.14\.x release first/],
   ])('refuses %s to %s, and names the next step', (from, to, next) => {
-    expect(() => ensureOneStep('cp-1', from, to)).toThrow(
+    expect(() => ensureDirectUpgrade('cp-1', from, to)).toThrow(
       expect.objectContaining({ code: 'agent/upgrade-path', remedy: expect.stringMatching(next) as string }) as Error,
     );
   });
 });
 
-describe('releasesTo', () => {
+describe('upgradePathTo', () => {
   const seen = (...versions: readonly string[]) =>
     versions.map((version) => ({ observation: { version } as TalosObservation }));
 
   it('goes from the oldest machine through each skipped minor, using the given releases', () => {
-    expect(releasesTo('v1.14.8', seen('v1.13.9', 'v1.11.6'), ['v1.13.4'])).toEqual(['v1.12.7', 'v1.13.4', 'v1.14.8']);
-    expect(releasesTo('v1.14.8', seen('v1.13.9'), [])).toEqual(['v1.14.8']);
-    expect(releasesTo('v1.14.8', seen('v1.11.6'), undefined)).toEqual(['v1.14.8']);
+    expect(upgradePathTo('v1.14.8', seen('v1.13.9', 'v1.11.6'), ['v1.13.4'])).toEqual([
+      'v1.12.7',
+      'v1.13.4',
+      'v1.14.8',
+    ]);
+    expect(upgradePathTo('v1.14.8', seen('v1.13.9'), [])).toEqual(['v1.14.8']);
+    expect(upgradePathTo('v1.14.8', seen('v1.11.6'), undefined)).toEqual(['v1.14.8']);
   });
 
   it('requires a release for an unknown minor', () => {
-    expect(() => releasesTo('v1.99.0', seen('v1.14.8'), [])).toThrow(/through Talos v1\.15/);
+    expect(() => upgradePathTo('v1.99.0', seen('v1.14.8'), [])).toThrow(/through Talos v1\.15/);
   });
 });

@@ -1,6 +1,6 @@
 import { defineFault } from '../../../../core/fault.ts';
 import { minorOf, newestKnownTalos } from '../../../../core/rack-spec/supported-versions.ts';
-import type { SeenMachine } from '../look-at-systems.ts';
+import type { ObservedMachine } from '../look-at-systems.ts';
 import { minorNumber } from './talos-age.ts';
 
 const pathRefused = defineFault<{ name: string; from: string; to: string; next: string; isAhead: boolean }>(
@@ -16,7 +16,7 @@ const pathRefused = defineFault<{ name: string; from: string; to: string; next: 
 );
 
 /** Throws `agent/upgrade-path` if a minor version is skipped or downgraded. */
-export function ensureOneStep(name: string, from: string, to: string): void {
+export function ensureDirectUpgrade(name: string, from: string, to: string): void {
   const [was, wanted] = [minorNumber(from), minorNumber(to)];
   if (wanted - was === 0 || wanted - was === 1) return;
   const isAhead = wanted > was;
@@ -41,21 +41,21 @@ const noRelease = defineFault<{ minor: string }>('agent/release-unknown', {
  * Returns the upgrade path that ends at `to`. For each skipped minor it uses the release in `given`, or else the latest
  * known one. Without `--through` (`given` is absent) the path is only `to`. Fault `agent/release-unknown`.
  */
-export function releasesTo(
+export function upgradePathTo(
   to: string,
-  seen: readonly Pick<SeenMachine, 'observation'>[],
+  seen: readonly Pick<ObservedMachine, 'observation'>[],
   given: readonly string[] | undefined,
 ): readonly string[] {
   if (given === undefined) return [to];
   const oldest = Math.min(...seen.map(({ observation }) => minorNumber(observation.version)));
   const between = Math.max(0, minorNumber(to) - oldest - 1);
-  const ways = Array.from({ length: Number.isFinite(between) ? between : 0 }, (_, at) => {
+  const intermediate = Array.from({ length: Number.isFinite(between) ? between : 0 }, (_, at) => {
     const minor = `v1.${oldest + 1 + at}`;
     const release = given.find((one) => minorOf(one) === minor) ?? newestKnownTalos[minor];
     if (release === undefined) throw noRelease({ minor });
     return release;
   });
-  return [...ways, to];
+  return [...intermediate, to];
 }
 
 /**
@@ -63,7 +63,7 @@ export function releasesTo(
  * release or schematic.
  */
 export function isBehind(
-  { version, image }: Pick<SeenMachine['observation'], 'version' | 'image'>,
+  { version, image }: Pick<ObservedMachine['observation'], 'version' | 'image'>,
   target: { readonly version: string; readonly schematic?: string },
 ): boolean {
   if (minorNumber(version) !== minorNumber(target.version)) return minorNumber(version) < minorNumber(target.version);

@@ -3,8 +3,8 @@ import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import { type Gate, pass, stop } from '../../../../core/plan/gate.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { upgradeStepId } from '../../../../rack/memory/machine-past.ts';
-import { begunMark, hasFallenBack } from '../../../disruption/begun-mark.ts';
-import { failureMark, failureOf } from '../../../disruption/cordon.ts';
+import { hasFallenBack, upgradeStartedAnnotation } from '../../../disruption/begun-mark.ts';
+import { upgradeFailedAnnotation, upgradeFailureOf } from '../../../disruption/cordon.ts';
 import type { UpgradePolicy } from '../../upgrade-policy.ts';
 
 const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrade-failed-elsewhere', {
@@ -13,7 +13,7 @@ const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrad
   title: ({ name, why }) => `An upgrade of ${name} from another computer failed: ${why}`,
   state: () => 'The upgrade was not retried, and the remaining machines were not changed.',
   remedy: ({ name }) =>
-    `Fix the cause, then resume on that computer with --retry ${upgradeStepId(name)}. If that computer is unavailable, run kubectl annotate node ${name} ${failureMark}- ${begunMark}- and then the same command again.`,
+    `Fix the cause, then resume on that computer with --retry ${upgradeStepId(name)}. If that computer is unavailable, run kubectl annotate node ${name} ${upgradeFailedAnnotation}- ${upgradeStartedAnnotation}- and then the same command again.`,
 });
 
 /**
@@ -33,7 +33,7 @@ export const failedUpgradeGate = (
     kube(async (client) => {
       const node = await client.get('v1', 'Node', name, undefined, signal);
       const unseen = `${name} rebooted for an upgrade and fell back to the previous version`;
-      const why = failureOf(node) ?? (hasFallenBack(node, observation) ? unseen : undefined);
+      const why = upgradeFailureOf(node) ?? (hasFallenBack(node, observation) ? unseen : undefined);
       return why === undefined || retry.includes(upgradeStepId(name)) ? pass : stop(failedElsewhere({ name, why }));
     }),
 });

@@ -4,13 +4,13 @@ import { minutes } from '../../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../../rack/access/cluster-access.ts';
 import type { FindMachine } from '../../../../rack/machines/choosing/find-machine.ts';
 import { runsTarget, type UpgradeTarget } from '../../../../rack/machines/upgrade-target.ts';
-import { hasLifecycle } from '../release/talos-age.ts';
+import { hasLifecycleApi } from '../release/talos-age.ts';
 
 /**
  * Pre-pulls the installer image on a machine. This runs on all machines before the first drain, because a registry
  * failure during the upgrade would leave the cluster on two versions.
  */
-export function fetchInstaller(
+export function prePullInstaller(
   entry: MachineSpec,
   {
     find,
@@ -32,7 +32,7 @@ export function fetchInstaller(
       const observation = await find(entry, signal);
       if (observation.mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       if (runsTarget(observation, target)) return done;
-      const usesLegacyImageApi = !hasLifecycle(observation.version);
+      const usesLegacyImageApi = !hasLifecycleApi(observation.version);
       const images = await talos(entry, (client) =>
         usesLegacyImageApi ? client.legacyImages('system', { signal }) : client.images('system', { signal }),
       );

@@ -9,19 +9,19 @@ import { cordonFailed } from '../../../disruption/cordon.ts';
  * Saves the boot entries and kernel log of a machine whose upgrade failed, and resolves to the file's path. It also
  * cordons and annotates the node, so that operators on other computers see the failure.
  */
-export type KeepEvidence = (entry: MachineSpec, why: string) => Promise<string | undefined>;
+export type RecordFailure = (entry: MachineSpec, why: string) => Promise<string | undefined>;
 
 /** Limit for the saved kernel log. A normal boot logs less. */
-const mostBytes = 4_000_000;
+const maxLogBytes = 4_000_000;
 
-export const evidenceKeeper =
-  ({ ports, options, cluster }: Pick<OpenRack, 'ports' | 'options' | 'cluster'>): KeepEvidence =>
+export const failureRecorder =
+  ({ ports, options, cluster }: Pick<OpenRack, 'ports' | 'options' | 'cluster'>): RecordFailure =>
   async (entry, why) => {
     if (options.readOnly) return undefined;
     const { stop: signal, stateDirectory, emit } = options;
     // If Kubernetes is unreachable, the local journal still records the failure.
     await cluster.kube((client) => cordonFailed(client, entry.name, why, signal)).catch(() => undefined);
-    const said = await cluster
+    const log = await cluster
       .talos(entry, async (client) => {
         const entries = await readBootEntries(client, { signal });
         const pieces: Uint8Array[] = [];
@@ -29,7 +29,7 @@ export const evidenceKeeper =
         for await (const piece of client.dmesg({}, { signal })) {
           pieces.push(piece);
           bytes += piece.length;
-          if (bytes > mostBytes) break;
+          if (bytes > maxLogBytes) break;
         }
         return `${JSON.stringify(entries)}\n\n${Buffer.concat(pieces).toString()}`;
       })
@@ -41,7 +41,7 @@ export const evidenceKeeper =
       .replaceAll(/[-:]|\.\d+/g, '');
     const path = join(folder, `${entry.name}-${at}.log`);
     await ports.files.makeDirectory(folder, 0o700);
-    await ports.files.writeAtomically(path, `${why}\n\n${said}`, 0o600);
+    await ports.files.writeAtomically(path, `${why}\n\n${log}`, 0o600);
     emit({ type: 'file.written', path, what: `log of the failed upgrade of ${entry.name}` });
     return path;
   };

@@ -1,13 +1,13 @@
 import { type Gate, pass, wait } from '../../../../core/plan/gate.ts';
 import type { MachineSpec, RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
-import { unmetOf } from '../../../../installer/steps/judge-vitals.ts';
+import { unmetTalosConditions } from '../../../../installer/steps/judge-vitals.ts';
 import type { FindMachine } from '../../../../rack/machines/choosing/find-machine.ts';
 
 /**
  * Requires Talos to report the machine as ready before its upgrade. A machine with a clock or service problem would
  * still have it afterwards, and would stay cordoned.
  */
-export const machineWellGate = (
+export const machineHealthyGate = (
   entry: MachineSpec,
   { spec, find }: { readonly spec: RackSpec; readonly find: FindMachine },
 ): Gate => ({
@@ -17,7 +17,7 @@ export const machineWellGate = (
   async check(_found, signal) {
     const observation = await find(entry, signal);
     // Without a gateway, the upgrade itself may add the probe that lets Talos report the network as ready.
-    const unmet = unmetOf(observation, spec).filter(
+    const unmet = unmetTalosConditions(observation, spec).filter(
       (condition) => spec.network.gateway !== undefined || !condition.startsWith('network:'),
     );
     if (unmet.length > 0) return wait(`${entry.name} is waiting for ${unmet.join(', ')}`);

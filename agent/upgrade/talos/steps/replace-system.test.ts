@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../../core/values/millis.ts';
-import { noAnswer } from '../../../../rack/machines/machine-faults.ts';
+import { machineUnreachable } from '../../../../rack/machines/machine-faults.ts';
 import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
-import { replaceSystem } from './replace-system.ts';
+import { upgradeMachine } from './replace-system.ts';
 
 const entry = { name: 'w-1', role: 'worker', address: '10.0.0.21', disk: {} } as MachineSpec;
 const told = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
@@ -13,7 +13,7 @@ const told = { uncertain: true, confirmed: false, memory: { bootMark: 'before' }
 function stepFor(see: () => Partial<TalosObservation>) {
   const kept: string[] = [];
   const clock = new VirtualClock();
-  const step = replaceSystem({
+  const step = upgradeMachine({
     ...{
       entry,
       clock,
@@ -26,7 +26,7 @@ function stepFor(see: () => Partial<TalosObservation>) {
     },
     find: async () => ({ mode: 'configured', stage: 'running', bootMark: 'before', ...see() }) as TalosObservation,
     talos: async () => ({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }) as never,
-    keepEvidence: async (_entry, why) => {
+    recordFailure: async (_entry, why) => {
       kept.push(why);
       return undefined;
     },
@@ -45,7 +45,7 @@ describe('replaceSystem, after the upgrade has started', () => {
     [
       'is unreachable',
       () => {
-        throw noAnswer({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
+        throw machineUnreachable({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
       },
       /unreachable/,
     ],

@@ -1,17 +1,17 @@
 import { defineFault } from '../../../../core/fault.ts';
 import type { TalosObservation } from '../../../../core/machines/machine.ts';
-import { askGates, type Gate } from '../../../../core/plan/gate.ts';
+import { evaluateGates, type Gate } from '../../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../../core/plan/step.ts';
 import { minutes } from '../../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../../rack/access/cluster-access.ts';
 import { runsTarget, systemName, systemOf } from '../../../../rack/machines/upgrade-target.ts';
 import { upgradeStepId } from '../../../../rack/memory/machine-past.ts';
-import { type BootEntries, isOtherNext, readBootEntries } from '../../../../talos/index.ts';
-import { handOver } from '../../../disruption/forfeit-leadership.ts';
-import { hasLifecycle } from '../release/talos-age.ts';
-import { findReturning, isLeaving, noteFallback, type WatchReturn } from './watch-return.ts';
+import { type BootEntries, nextBootEntryDiffers, readBootEntries } from '../../../../talos/index.ts';
+import { forfeitEtcdLeadership } from '../../../disruption/forfeit-leadership.ts';
+import { hasLifecycleApi } from '../release/talos-age.ts';
+import { findRebooting, isShuttingDown, recordFallback, type WatchReboot } from './watch-return.ts';
 
-const bootHeld = defineFault<{ name: string; reason: string }>('agent/boot-held', {
+const rebootBlocked = defineFault<{ name: string; reason: string }>('agent/boot-held', {
   kind: 'environment',
   title: ({ name, reason }) => `The new Talos image is written on ${name}, but it cannot reboot now: ${reason}`,
   state: ({ name }) => `${name} still runs the previous version. Its next boot will use the new image.`,
@@ -19,21 +19,21 @@ const bootHeld = defineFault<{ name: string; reason: string }>('agent/boot-held'
 });
 
 /** What the step's check passes to its gates and to `apply`. */
-export interface SystemToReplace {
+export interface UpgradeState {
   readonly observation: TalosObservation;
   readonly entries: BootEntries;
   /** An earlier attempt wrote the new image, which has not been booted yet. */
   readonly isWritten: boolean;
 }
 
-export interface ReplaceSystem extends WatchReturn {
+export interface UpgradeMachineOptions extends WatchReboot {
   readonly after: readonly string[];
   readonly talos: ClusterAccess['talos'];
   /** Records the machine's current boot on its Node, for other computers, before anything is written. */
   readonly markBegun: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
-  readonly gates: readonly Gate<SystemToReplace>[];
+  readonly gates: readonly Gate<UpgradeState>[];
   /** Evaluated again between writing the image and rebooting, because the installer takes a while. */
-  readonly lastGates: readonly Gate<SystemToReplace>[];
+  readonly lastGates: readonly Gate<UpgradeState>[];
   /** Whether the machine responded on the new version and now runs the previous one again. */
   readonly hasGoneBack: (name: string, observation: TalosObservation) => boolean;
 }
@@ -44,11 +44,11 @@ export interface ReplaceSystem extends WatchReturn {
  * an earlier attempt had an effect. A machine that falls back to the previous version is left alone until the operator
  * has investigated.
  */
-export function replaceSystem(options: ReplaceSystem): Step {
+export function upgradeMachine(options: UpgradeMachineOptions): Step {
   const { entry, target, after, find, talos, gates, lastGates, hasGoneBack, markBegun } = options;
   const { name } = entry;
-  const findTold = findReturning(options);
-  return defineStep<SystemToReplace>({
+  const findAfterReboot = findRebooting(options);
+  return defineStep<UpgradeState>({
     id: upgradeStepId(name),
     title: `Upgrade ${name} to Talos ${systemName(target)}`,
     machine: name,
@@ -57,17 +57,17 @@ export function replaceSystem(options: ReplaceSystem): Step {
     once: true,
     gates,
     async check(past, signal) {
-      const observation = await (past.uncertain ? findTold : find)(entry, signal);
+      const observation = await (past.uncertain ? findAfterReboot : find)(entry, signal);
       const { mode, stage, bootMark } = observation;
       if (mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       if (runsTarget(observation, target)) return done;
-      if (isLeaving(observation)) return blocked(stage);
+      if (isShuttingDown(observation)) return blocked(stage);
       const hasBooted = past.uncertain && past.memory?.['bootMark'] !== bootMark;
-      if (hasBooted || hasGoneBack(name, observation)) throw await noteFallback(options, observation);
+      if (hasBooted || hasGoneBack(name, observation)) throw await recordFallback(options, observation);
       const runs = systemName(systemOf(observation));
       const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
       // Without boot entries this cannot be detected, and the installer writes the same image again.
-      const isWritten = past.uncertain && isOtherNext(entries);
+      const isWritten = past.uncertain && nextBootEntryDiffers(entries);
       return todo(isWritten ? 'new image written, reboot pending' : `runs ${runs}`, {
         found: { observation, entries, isWritten },
         memory: { bootMark, runs, version: observation.version, entry: entries.booted ?? '' },
@@ -78,14 +78,14 @@ export function replaceSystem(options: ReplaceSystem): Step {
       talos(entry, async (client) => {
         const { observation, isWritten } = found;
         await markBegun(observation, signal);
-        const usesLegacyUpgradeApi = !hasLifecycle(observation.version);
+        const usesLegacyUpgradeApi = !hasLifecycleApi(observation.version);
         if (!isWritten && !usesLegacyUpgradeApi) {
           await client.lifecycleUpgrade({ image: target.image, from: 'system' }, { signal });
-          const answer = await askGates(lastGates, { ...found, isWritten: true }, signal);
+          const answer = await evaluateGates(lastGates, { ...found, isWritten: true }, signal);
           if (answer.kind !== 'pass')
-            throw answer.kind === 'stop' ? answer.fault : bootHeld({ name, reason: answer.reason });
+            throw answer.kind === 'stop' ? answer.fault : rebootBlocked({ name, reason: answer.reason });
         }
-        if (entry.role === 'controlplane') await handOver(client, signal);
+        if (entry.role === 'controlplane') await forfeitEtcdLeadership(client, signal);
         // Talos before 1.13 writes and reboots in one call. An image that is already written only needs a reboot.
         if (!isWritten && usesLegacyUpgradeApi) await client.upgrade({ image: target.image }, { signal });
         else await client.reboot('DEFAULT', { signal });

@@ -4,7 +4,7 @@ import { observationOf } from '../../../../installer/checks/testing/healthy-rack
 import { systemName, systemOf } from '../../../../rack/machines/upgrade-target.ts';
 import { MemoryFiles } from '../../../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
-import { hasGoneBack, systemBefore } from './upgrade-past.ts';
+import { hasGoneBack, versionBeforeUpgrade } from './upgrade-past.ts';
 
 const old = observationOf(1, { version: 'v1.13.8' });
 
@@ -22,7 +22,7 @@ describe('a machine that responded on the new version', () => {
   it('has fallen back if it runs the previous version before the uncordon, and that version is known for the boot menu', async () => {
     const journal = await journalWith('cordon/w-1', 'uncordon/w-2');
     expect(hasGoneBack(journal, 'w-1', old)).toBe(true);
-    expect(systemBefore(journal, 'w-1')).toEqual({ version: 'v1.13.8', entry: 'Talos-v1.13.8.efi' });
+    expect(versionBeforeUpgrade(journal, 'w-1')).toEqual({ version: 'v1.13.8', entry: 'Talos-v1.13.8.efi' });
   });
 
   it('has not fallen back while it runs the new version, so a newer one can be installed', async () => {
@@ -31,6 +31,6 @@ describe('a machine that responded on the new version', () => {
 
   it.each(['uncordon', 'rollback', 'install'])('is no longer on trial after %s', async (kind) => {
     const journal = await journalWith(`${kind}/w-1`);
-    expect([hasGoneBack(journal, 'w-1', old), systemBefore(journal, 'w-1')]).toEqual([false, undefined]);
+    expect([hasGoneBack(journal, 'w-1', old), versionBeforeUpgrade(journal, 'w-1')]).toEqual([false, undefined]);
   });
 });

@@ -3,16 +3,16 @@ import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import { systemName, systemOf } from '../../../../rack/machines/upgrade-target.ts';
 import { lastStarted } from '../../../../rack/memory/last-started.ts';
 import { installStepId, rollbackStepId, upgradeStepId } from '../../../../rack/memory/machine-past.ts';
-import type { WantedSystem } from '../../../../talos/index.ts';
+import type { BootMenuTarget } from '../../../../talos/index.ts';
 import { uncordonStepId } from '../../../disruption/cordon.ts';
 
-type Past = Pick<Journal, 'pastOf' | 'entries'>;
+type History = Pick<Journal, 'pastOf' | 'entries'>;
 
 /**
  * Whether a machine's upgrade was started and the node has not been returned to service since. A response from the new
  * version is not enough: Talos can still fall back until it has been ready.
  */
-export function isOnTrial(journal: Past, name: string): boolean {
+export function isUpgradeInProgress(journal: History, name: string): boolean {
   const upgrade = upgradeStepId(name);
   const { uncertain, confirmed } = journal.pastOf(upgrade);
   const ends = [uncordonStepId(name), rollbackStepId(name), installStepId(name)];
@@ -20,16 +20,16 @@ export function isOnTrial(journal: Past, name: string): boolean {
 }
 
 /** Whether the machine responded on the new version and now runs the previous one again. */
-export function hasGoneBack(journal: Past, name: string, observation: TalosObservation): boolean {
+export function hasGoneBack(journal: History, name: string, observation: TalosObservation): boolean {
   const { confirmed, memory } = journal.pastOf(upgradeStepId(name));
-  return confirmed && memory?.['runs'] === systemName(systemOf(observation)) && isOnTrial(journal, name);
+  return confirmed && memory?.['runs'] === systemName(systemOf(observation)) && isUpgradeInProgress(journal, name);
 }
 
 /**
  * Returns the version and boot entry that a machine had when its upgrade started, or `undefined` if no upgrade is
  * unfinished.
  */
-export function systemBefore(journal: Past, name: string): WantedSystem | undefined {
+export function versionBeforeUpgrade(journal: History, name: string): BootMenuTarget | undefined {
   const { version, entry } = journal.pastOf(upgradeStepId(name)).memory ?? {};
-  return version !== undefined && isOnTrial(journal, name) ? { version, entry } : undefined;
+  return version !== undefined && isUpgradeInProgress(journal, name) ? { version, entry } : undefined;
 }

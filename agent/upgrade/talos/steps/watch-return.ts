@@ -6,7 +6,7 @@ import { type Millis, minutes } from '../../../../core/values/millis.ts';
 import type { FindMachine } from '../../../../rack/machines/choosing/find-machine.ts';
 import { runsTarget, systemName, systemOf, type UpgradeTarget } from '../../../../rack/machines/upgrade-target.ts';
 import { upgradeStepId } from '../../../../rack/memory/machine-past.ts';
-import type { KeepEvidence } from './keep-evidence.ts';
+import type { RecordFailure } from './keep-evidence.ts';
 
 const fellBack = defineFault<{ name: string; runs: string; wanted: string }>('agent/fell-back', {
   kind: 'operator',
@@ -38,68 +38,68 @@ const inMaintenance = defineFault<{ name: string }>('agent/came-back-empty', {
 });
 
 /** How long a machine may take to return. The firmware of a large server alone needs up to ten minutes. */
-const comesBackWithin: Millis = minutes(25);
+const rebootTimeout: Millis = minutes(25);
 
-export interface WatchReturn {
+export interface WatchReboot {
   readonly entry: MachineSpec;
   readonly target: UpgradeTarget;
   readonly find: FindMachine;
   readonly clock: Pick<Clock, 'monotonic'>;
-  readonly keepEvidence: KeepEvidence;
+  readonly recordFailure: RecordFailure;
 }
 
 /** Whether the machine still responds but is shutting down. */
-export const isLeaving = ({ stage }: TalosObservation): boolean => stage === 'rebooting' || stage === 'upgrading';
+export const isShuttingDown = ({ stage }: TalosObservation): boolean => stage === 'rebooting' || stage === 'upgrading';
 
 /**
  * Returns a finder for a machine that is rebooting into its new version. Faults: `agent/not-back` if it takes too long,
  * `agent/came-back-empty` if it returns in maintenance mode.
  */
-export function findReturning({ target, find, clock, keepEvidence }: WatchReturn): FindMachine {
-  let awaySince: Millis | undefined;
+export function findRebooting({ target, find, clock, recordFailure }: WatchReboot): FindMachine {
+  let downSince: Millis | undefined;
   return async (entry, signal) => {
     const { name } = entry;
-    const noteAway = async (last: string) => {
-      awaySince ??= clock.monotonic();
-      if (clock.monotonic() - awaySince < comesBackWithin) return;
+    const noteDown = async (last: string) => {
+      downSince ??= clock.monotonic();
+      if (clock.monotonic() - downSince < rebootTimeout) return;
       const fault = notBack({ name, wanted: systemName(target), last });
-      await keepEvidence(entry, fault.message);
+      await recordFailure(entry, fault.message);
       throw fault;
     };
     const observation = await find(entry, signal).catch(async (thrown: unknown) => {
-      if (!signal.aborted) await noteAway(faultFrom(thrown).message);
+      if (!signal.aborted) await noteDown(faultFrom(thrown).message);
       throw thrown;
     });
     if (observation.mode === 'maintenance') throw inMaintenance({ name });
-    if (isLeaving(observation)) await noteAway(observation.stage);
-    else awaySince = undefined;
+    if (isShuttingDown(observation)) await noteDown(observation.stage);
+    else downSince = undefined;
     return observation;
   };
 }
 
 /** Saves the log of a machine that fell back, marks its node as failed, and returns the fault `agent/fell-back`. */
-export async function noteFallback(
-  { entry, target, keepEvidence }: WatchReturn,
+export async function recordFallback(
+  { entry, target, recordFailure }: WatchReboot,
   observation: TalosObservation,
 ): Promise<Fault> {
   const fault = fellBack({ name: entry.name, runs: systemName(systemOf(observation)), wanted: systemName(target) });
-  await keepEvidence(entry, fault.message);
+  await recordFailure(entry, fault.message);
   return fault;
 }
 
 /**
- * Like `findReturning`, for the steps after the reboot. It also detects a fallback: the new version can still fail
+ * Like `findRebooting`, for the steps after the reboot. It also detects a fallback: the new version can still fail
  * before it is ready, and the previous one would look healthy. A dry run also calls it for machines whose upgrade has
  * not started.
  */
-export function findOnNewSystem(watch: WatchReturn, isBegun: (name: string) => boolean): FindMachine {
-  const findTold = findReturning(watch);
+export function findOnNewVersion(watch: WatchReboot, isBegun: (name: string) => boolean): FindMachine {
+  const findAfterReboot = findRebooting(watch);
   let hasAnswered = false;
   return async (entry, signal) => {
-    const isTold = hasAnswered || isBegun(entry.name);
-    const observation = await (isTold ? findTold : watch.find)(entry, signal);
+    const hasStarted = hasAnswered || isBegun(entry.name);
+    const observation = await (hasStarted ? findAfterReboot : watch.find)(entry, signal);
     if (runsTarget(observation, watch.target)) hasAnswered = true;
-    else if (isTold) throw await noteFallback(watch, observation);
+    else if (hasStarted) throw await recordFallback(watch, observation);
     return observation;
   };
 }

@@ -1,36 +1,36 @@
 import { request } from 'node:https';
 import { connect, type TLSSocket } from 'node:tls';
-import { type AskPinned } from '../../../../core/ports.ts';
+import { type FetchPinned } from '../../../../core/ports.ts';
 import { seconds } from '../../../../core/values/millis.ts';
-import { certificateUnknown, httpUnanswered } from '../../platform-faults.ts';
-import { readAnswer } from './read-answer.ts';
+import { certificateUntrusted, httpRequestFailed } from '../../platform-faults.ts';
+import { readResponse } from './read-answer.ts';
 
 /** BMCs are slow to respond. */
-const patience = seconds(30);
+const requestTimeout = seconds(30);
 
 /** Sends an HTTPS request, but only after connecting and verifying the server's certificate. */
-export const askPinned: AskPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
-  const either = AbortSignal.any([AbortSignal.timeout(patience), signal]);
-  const unanswered = (cause: unknown) =>
-    httpUnanswered({ url, why: cause instanceof Error ? cause.message : String(cause) }, { cause });
-  const socket = await connectTo(new URL(url), either).catch((cause: unknown) => {
-    throw unanswered(cause);
+export const askPinned: FetchPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
+  const combinedSignal = AbortSignal.any([AbortSignal.timeout(requestTimeout), signal]);
+  const requestFailed = (cause: unknown) =>
+    httpRequestFailed({ url, why: cause instanceof Error ? cause.message : String(cause) }, { cause });
+  const socket = await connectTo(new URL(url), combinedSignal).catch((cause: unknown) => {
+    throw requestFailed(cause);
   });
   try {
     const shown = socket.getPeerCertificate().fingerprint256;
     const isKnown = certificate === undefined ? socket.authorized : shown === certificate;
-    if (!isKnown) throw certificateUnknown({ url, shown, wanted: certificate });
+    if (!isKnown) throw certificateUntrusted({ url, shown, wanted: certificate });
     const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) };
     const call = request(url, {
       method,
       headers: { ...headers, ...length },
-      signal: either,
+      signal: combinedSignal,
       createConnection: () => socket,
     });
-    const answer = readAnswer(call);
+    const answer = readResponse(call);
     call.end(body);
     return await answer.catch((cause: unknown) => {
-      throw unanswered(cause);
+      throw requestFailed(cause);
     });
   } finally {
     socket.destroy();

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
-import { boundConnections, type ConnectionCaps } from './bound-connections.ts';
+import { type ConnectionLimits, limitConnections } from './bound-connections.ts';
 
 const open: { destroy(): void }[] = [];
 afterEach(() => {
@@ -10,13 +10,13 @@ afterEach(() => {
 });
 
 /** Starts a server that never finishes a response, with clients on loopback addresses. */
-async function serving(caps: ConnectionCaps) {
+async function serving(caps: ConnectionLimits) {
   const asked: { socket: Socket; response: ServerResponse }[] = [];
   const server = createServer((request, response) => {
     asked.push({ socket: request.socket, response });
     response.writeHead(200).write('begun');
   });
-  const moved = boundConnections(server, caps);
+  const moved = limitConnections(server, caps);
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   open.push({ destroy: () => server.close().closeAllConnections() });
@@ -31,9 +31,9 @@ async function serving(caps: ConnectionCaps) {
   return { ask, asked, moved };
 }
 
-describe('boundConnections', () => {
+describe('limitConnections', () => {
   it('closes the longest-idle connection to admit a new client', async () => {
-    const { ask, asked, moved } = await serving({ total: 3, ofOneAddress: 2, patienceMillis: 60_000 });
+    const { ask, asked, moved } = await serving({ total: 3, perAddress: 2, patienceMillis: 60_000 });
     const [first, second] = [await ask('127.0.0.2'), await ask('127.0.0.3')];
     await ask('127.0.0.4');
     moved(asked[0]!.socket);
@@ -42,7 +42,7 @@ describe('boundConnections', () => {
   });
 
   it('limits the connections per address', async () => {
-    const { ask } = await serving({ total: 100, ofOneAddress: 2, patienceMillis: 60_000 });
+    const { ask } = await serving({ total: 100, perAddress: 2, patienceMillis: 60_000 });
     const other = await ask('127.0.0.3');
     const first = await ask('127.0.0.2');
     await ask('127.0.0.2');
@@ -51,7 +51,7 @@ describe('boundConnections', () => {
   });
 
   it('resets the connection of a client that stops reading', async () => {
-    const { ask, asked } = await serving({ total: 100, ofOneAddress: 2, patienceMillis: 50 });
+    const { ask, asked } = await serving({ total: 100, perAddress: 2, patienceMillis: 50 });
     const still = await ask('127.0.0.2');
     still.client.pause();
     const failed = once(still.client, 'error');

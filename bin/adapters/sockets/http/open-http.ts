@@ -1,15 +1,15 @@
 import type { OpenHttp, ReadableFile } from '../../../../core/ports.ts';
 import { type Millis, millis, minutes } from '../../../../core/values/millis.ts';
-import { httpUnanswered } from '../../platform-faults.ts';
+import { httpRequestFailed } from '../../platform-faults.ts';
 
 /** The Image Factory builds an image on the first request and sends nothing until it is done. */
-const patience = minutes(10);
+const baseTimeout = minutes(10);
 /** Extends the timeout for uploads, assuming at least 1 MB/s. */
-const patienceFor = (sentBytes: number): Millis => millis(patience + Math.ceil(sentBytes / 1000));
+const timeoutFor = (sentBytes: number): Millis => millis(baseTimeout + Math.ceil(sentBytes / 1000));
 
 /** Sends a request with `fetch` and streams the response. */
 export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, bytes, file }, signal) => {
-  const late = AbortSignal.timeout(patienceFor(file?.sizeBytes ?? 0));
+  const timeoutSignal = AbortSignal.timeout(timeoutFor(file?.sizeBytes ?? 0));
   try {
     const answer = await fetch(url, {
       method,
@@ -17,7 +17,7 @@ export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, byte
       ...(body === undefined ? {} : { body }),
       ...(bytes === undefined ? {} : { body: bytes }),
       ...(file === undefined ? {} : { body: ReadableStream.from(file.stream(0, file.sizeBytes)), duplex: 'half' }),
-      signal: AbortSignal.any([late, signal]),
+      signal: AbortSignal.any([timeoutSignal, signal]),
     });
     return {
       status: answer.status,
@@ -25,7 +25,7 @@ export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, byte
       body: chunksOf(answer.body, url),
     };
   } catch (cause) {
-    throw httpUnanswered({ url, why: reasonOf(cause) }, { cause });
+    throw httpRequestFailed({ url, why: reasonOf(cause) }, { cause });
   }
 };
 
@@ -37,7 +37,7 @@ async function* chunksOf(body: ReadableStream<Uint8Array> | null, url: string): 
   try {
     if (body !== null) yield* body;
   } catch (cause) {
-    throw httpUnanswered({ url, why: reasonOf(cause) }, { cause });
+    throw httpRequestFailed({ url, why: reasonOf(cause) }, { cause });
   }
 }
 

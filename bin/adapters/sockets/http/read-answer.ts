@@ -1,10 +1,10 @@
 import type { ClientRequest } from 'node:http';
-import type { HttpAnswer } from '../../../../core/ports.ts';
+import type { HttpResult } from '../../../../core/ports.ts';
 
-const mostBytes = 1_000_000;
+const maxBodyBytes = 1_000_000;
 
 /** Reads a complete response. Aborts the request if the body exceeds 1 MB. */
-export const readAnswer = (call: ClientRequest): Promise<HttpAnswer> =>
+export const readResponse = (call: ClientRequest): Promise<HttpResult> =>
   new Promise((resolve, reject) => {
     call.on('error', reject).on('response', (answer) => {
       let text = '';
@@ -12,7 +12,7 @@ export const readAnswer = (call: ClientRequest): Promise<HttpAnswer> =>
         .setEncoding('utf8')
         .on('data', (chunk: string) => {
           text += chunk;
-          if (text.length > mostBytes) call.destroy(new Error('the response exceeds 1 MB'));
+          if (text.length > maxBodyBytes) call.destroy(new Error('the response exceeds 1 MB'));
         })
         .on('end', () => {
           const headers = Object.entries(answer.headers).map(([name, value]) => [name, String(value)] as const);

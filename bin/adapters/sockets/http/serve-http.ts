@@ -4,8 +4,8 @@ import type { AddressInfo, Socket } from 'node:net';
 import type { Endpoint, HttpRequest, HttpResponse, Listener } from '../../../../core/ports.ts';
 import { takeInherited } from '../inherited-sockets.ts';
 import { openPortFault } from '../open-port-fault.ts';
-import { boundConnections } from './bound-connections.ts';
-import { oneAtATime } from './one-at-a-time.ts';
+import { limitConnections } from './bound-connections.ts';
+import { createStreamThrottle } from './one-at-a-time.ts';
 
 /**
  * Firmware draws its screen between HEAD and GET and treats a closed connection as a failure (edk2#9920). Node's
@@ -17,23 +17,26 @@ const keepAliveMillis = 75_000;
  * The listen backlog. Beyond it the kernel silently drops connection attempts and clients back off exponentially: with
  * Node's default of 511, one boot in a thousand took half a minute.
  */
-const mostWaiting = 4096;
+const listenBacklog = 4096;
 
-type Answer = (request: HttpRequest) => Promise<HttpResponse>;
+type RequestHandler = (request: HttpRequest) => Promise<HttpResponse>;
 
 /** Starts an HTTP/1.1 server. Bodies are sent with backpressure, and idle clients cannot lock others out. */
-export async function serveHttp(at: Endpoint & { readonly interface?: string }, answer: Answer): Promise<Listener> {
+export async function serveHttp(
+  at: Endpoint & { readonly interface?: string },
+  answer: RequestHandler,
+): Promise<Listener> {
   const server = createServer({ keepAliveTimeout: keepAliveMillis }, (request, response) => {
     void respond(request, response, answer, { moved, patiently });
   });
-  const patiently = oneAtATime();
-  const moved = boundConnections(server);
+  const patiently = createStreamThrottle();
+  const moved = limitConnections(server);
   const inherited = await takeInherited('TCP', at.interface, at.port);
   try {
     const listening = once(server, 'listening');
     if (inherited === undefined)
-      server.listen({ host: at.address, port: at.port, exclusive: true, backlog: mostWaiting });
-    else server.listen({ fd: inherited, exclusive: true, backlog: mostWaiting });
+      server.listen({ host: at.address, port: at.port, exclusive: true, backlog: listenBacklog });
+    else server.listen({ fd: inherited, exclusive: true, backlog: listenBacklog });
     await listening;
   } catch (cause) {
     throw await openPortFault(cause, { protocol: 'TCP', address: at.address, port: at.port });
@@ -52,8 +55,11 @@ export async function serveHttp(at: Endpoint & { readonly interface?: string }, 
 async function respond(
   request: IncomingMessage,
   response: ServerResponse,
-  answer: Answer,
-  { moved, patiently }: { readonly moved: (socket: Socket) => void; readonly patiently: ReturnType<typeof oneAtATime> },
+  answer: RequestHandler,
+  {
+    moved,
+    patiently,
+  }: { readonly moved: (socket: Socket) => void; readonly patiently: ReturnType<typeof createStreamThrottle> },
 ): Promise<void> {
   moved(request.socket);
   let answered: HttpResponse;

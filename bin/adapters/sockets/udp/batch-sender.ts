@@ -1,13 +1,13 @@
 import type { Endpoint } from '../../../../core/ports.ts';
 import { parseIpv4 } from '../../../../core/values/ipv4.ts';
-import { DatagramRooms, mostDatagrams, roomBytes } from './datagram-rooms.ts';
+import { DatagramSlots, maxBatchSize, slotBytes } from './datagram-rooms.ts';
 import type { NativeBatches } from './native-sockets.ts';
 
 /** Queues datagrams until the end of the current tick and sends them in one system call. */
 export class BatchSender {
   readonly #native: NativeBatches;
   readonly #descriptor: number;
-  readonly #slots: DatagramRooms;
+  readonly #slots: DatagramSlots;
   readonly #sendSingly: (bytes: Uint8Array, to: Endpoint) => void;
   readonly #queue: Endpoint[] = [];
 
@@ -15,15 +15,15 @@ export class BatchSender {
   constructor(native: NativeBatches, descriptor: number, sendSingly: (bytes: Uint8Array, to: Endpoint) => void) {
     this.#native = native;
     this.#descriptor = descriptor;
-    this.#slots = new DatagramRooms(native);
+    this.#slots = new DatagramSlots(native);
     this.#sendSingly = sendSingly;
   }
 
   /** Queues a datagram. Returns false if it cannot be batched. */
   add(bytes: Uint8Array, to: Endpoint): boolean {
     const address = parseIpv4(to.address);
-    if (bytes.length > roomBytes || address === undefined) return false;
-    if (this.#queue.length === mostDatagrams) this.flush();
+    if (bytes.length > slotBytes || address === undefined) return false;
+    if (this.#queue.length === maxBatchSize) this.flush();
     const index = this.#queue.length;
     this.#slots.put(index, bytes, address, to.port);
     this.#queue.push(to);

@@ -1,9 +1,9 @@
 import type { NativeBatches } from './native-sockets.ts';
 
 /** Maximum number of datagrams per system call. */
-export const mostDatagrams = 32;
+export const maxBatchSize = 32;
 /** Size of one slot. Longer datagrams are not batched; a DHCP message fits in an Ethernet frame. */
-export const roomBytes = 2048;
+export const slotBytes = 2048;
 
 const addressBytes = 16;
 const vectorBytes = 16;
@@ -13,18 +13,18 @@ const headerBytes = 64;
 const lengthAt = 56;
 
 /** Buffers for a batch of datagrams, with the headers that point the kernel to them (recvmmsg(2)). */
-export class DatagramRooms {
-  readonly headers = Buffer.alloc(mostDatagrams * headerBytes);
-  readonly #data = Buffer.alloc(mostDatagrams * roomBytes);
-  readonly #addresses = Buffer.alloc(mostDatagrams * addressBytes);
-  readonly #vectors = Buffer.alloc(mostDatagrams * vectorBytes);
+export class DatagramSlots {
+  readonly headers = Buffer.alloc(maxBatchSize * headerBytes);
+  readonly #data = Buffer.alloc(maxBatchSize * slotBytes);
+  readonly #addresses = Buffer.alloc(maxBatchSize * addressBytes);
+  readonly #vectors = Buffer.alloc(maxBatchSize * vectorBytes);
 
   constructor(native: NativeBatches) {
     const [data, addresses, vectors] = [this.#data, this.#addresses, this.#vectors].map((one) => native.addressOf(one));
-    for (let index = 0; index < mostDatagrams; index += 1) {
+    for (let index = 0; index < maxBatchSize; index += 1) {
       const at = BigInt(index);
-      this.#vectors.writeBigUInt64LE((data ?? 0n) + at * BigInt(roomBytes), index * vectorBytes);
-      this.#vectors.writeUInt32LE(roomBytes, index * vectorBytes + 8);
+      this.#vectors.writeBigUInt64LE((data ?? 0n) + at * BigInt(slotBytes), index * vectorBytes);
+      this.#vectors.writeUInt32LE(slotBytes, index * vectorBytes + 8);
       const header = index * headerBytes;
       this.headers.writeBigUInt64LE((addresses ?? 0n) + at * BigInt(addressBytes), header);
       this.headers.writeUInt32LE(addressBytes, header + 8);
@@ -35,7 +35,7 @@ export class DatagramRooms {
 
   /** A view of a slot. The next datagram overwrites it. */
   bytesOf(index: number, length: number): Uint8Array {
-    return this.#data.subarray(index * roomBytes, index * roomBytes + length);
+    return this.#data.subarray(index * slotBytes, index * slotBytes + length);
   }
 
   /** Length of the datagram that the kernel received into a slot. */
@@ -57,7 +57,7 @@ export class DatagramRooms {
   }
 
   put(index: number, bytes: Uint8Array, address: number, port: number): void {
-    this.#data.set(bytes, index * roomBytes);
+    this.#data.set(bytes, index * slotBytes);
     this.#vectors.writeUInt32LE(bytes.length, index * vectorBytes + 8);
     this.#addresses.writeUInt16LE(AF_INET, index * addressBytes);
     this.#addresses.writeUInt16BE(port, index * addressBytes + 2);

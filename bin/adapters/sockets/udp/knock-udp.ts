@@ -1,16 +1,16 @@
 import { createSocket } from 'node:dgram';
-import type { KnockUdp } from '../../../../core/ports.ts';
+import type { ProbeUdp } from '../../../../core/ports.ts';
 import { millis } from '../../../../core/values/millis.ts';
 
 /** Hosts send ICMP port unreachable at most about once per second. */
-const between = millis(1200);
+const probeInterval = millis(1200);
 const attempts = 3;
 
 /**
  * Probes a UDP port from a connected socket, the only kind that receives ICMP errors. Datagrams that fit the interface
  * MTU are sent unfragmented (DF).
  */
-export const knockUdp: KnockUdp = ({ address, port }, sizeBytes, signal) =>
+export const knockUdp: ProbeUdp = ({ address, port }, sizeBytes, signal) =>
   new Promise((resolve) => {
     const socket = createSocket('udp4');
     let sent = 0;
@@ -23,18 +23,18 @@ export const knockUdp: KnockUdp = ({ address, port }, sizeBytes, signal) =>
       resolve(answer);
     };
     const onAbort = () => end('silent');
-    const knock = () => {
+    const sendProbe = () => {
       if (sent === attempts) {
         end('silent');
         return;
       }
       sent += 1;
       socket.send(new Uint8Array(sizeBytes), () => undefined);
-      timer = setTimeout(knock, between);
+      timer = setTimeout(sendProbe, probeInterval);
     };
     socket.on('error', (error: NodeJS.ErrnoException) => end(error.code === 'ECONNREFUSED' ? 'refused' : 'silent'));
     signal.addEventListener('abort', onAbort, { once: true });
     if (signal.aborted) onAbort();
     // If there is no route, the error goes to the callback and no event is emitted.
-    else socket.connect(port, address, (error?: Error) => (error === undefined ? knock() : end('silent')));
+    else socket.connect(port, address, (error?: Error) => (error === undefined ? sendProbe() : end('silent')));
   });

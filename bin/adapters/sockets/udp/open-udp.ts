@@ -11,7 +11,7 @@ import { type NativeSockets, nativeSockets, socketAddress } from './native-socke
 const receiveBufferBytes = 4 * 1024 * 1024;
 
 /** Batches of 32 datagrams to read before yielding to other work. */
-const mostBatches = 8;
+const maxBatchesPerTurn = 8;
 
 /** Skips DNS: destinations are always IP addresses. */
 const lookup = (
@@ -46,7 +46,7 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
   socket.on('message', (bytes, from) => {
     options.onMessage(bytes, { address: from.address, port: from.port });
     // Read any further queued datagrams in batches; Node would read them one by one.
-    for (let batch = 0; batch < mostBatches && closing === undefined; batch += 1) {
+    for (let batch = 0; batch < maxBatchesPerTurn && closing === undefined; batch += 1) {
       if (
         receiver?.receive(
           (more, sender) => options.onMessage(more, sender),
@@ -59,7 +59,7 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
   let closing: Promise<void> | undefined;
   /** Datagrams passed to Node but not yet sent. */
   let queued = 0;
-  const cutter = native === undefined || descriptor === undefined ? undefined : new Cutter(native, descriptor);
+  const segmenter = native === undefined || descriptor === undefined ? undefined : new Segmenter(native, descriptor);
   // A forged datagram can have source port 0, which cannot be sent to.
   const sendSingly = (bytes: Uint8Array, to: Endpoint) => {
     if (closing !== undefined || to.port === 0) return;
@@ -71,7 +71,7 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
   const sender = batches && descriptor !== undefined ? new BatchSender(batches, descriptor, sendSingly) : undefined;
   const send = (bytes: Uint8Array, to: Endpoint) => {
     if (closing !== undefined || to.port === 0) return;
-    cutter?.leaveWhole(bytes.length);
+    segmenter?.preventSegmentation(bytes.length);
     if (sender?.add(bytes, to) !== true) sendSingly(bytes, to);
   };
   return {
@@ -81,7 +81,7 @@ export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
     sendSegments: (bytes, segmentBytes, to) => {
       if (closing !== undefined || to.port === 0) return;
       // Bypass Node only if nothing is queued there, so that queued datagrams keep their order and segment size.
-      if (queued === 0 && cutter?.send(bytes, segmentBytes, to) === true) return;
+      if (queued === 0 && segmenter?.send(bytes, segmentBytes, to) === true) return;
       for (let at = 0; at < bytes.length; at += segmentBytes) {
         send(Buffer.from(bytes.subarray(at, at + segmentBytes)), to);
       }
@@ -103,7 +103,7 @@ function closed(socket: Socket): Promise<void> {
 /**
  * Has the kernel split one buffer into datagrams (UDP GSO). The segment size is a socket option and affects every send.
  */
-class Cutter {
+class Segmenter {
   readonly #native: NativeSockets;
   readonly #descriptor: number;
   #known: { readonly to: Endpoint; readonly address: Uint8Array } | undefined;
@@ -118,14 +118,14 @@ class Cutter {
   /** Returns false, with nothing sent, if segmentation is not possible. */
   send(bytes: Uint8Array, segmentBytes: number, to: Endpoint): boolean {
     if (bytes.length > segmentBytes) this.#setSegmentSize(segmentBytes);
-    else this.leaveWhole(bytes.length);
+    else this.preventSegmentation(bytes.length);
     if (!this.#isSupported) return false;
     if (this.#known?.to !== to) this.#known = { to, address: socketAddress(to) };
     return this.#native.send(this.#descriptor, bytes, this.#known.address);
   }
 
   /** Ensures that the next send of this size goes out as a single datagram. */
-  leaveWhole(sizeBytes: number): void {
+  preventSegmentation(sizeBytes: number): void {
     if (this.#segmentBytes > 0 && sizeBytes > this.#segmentBytes) this.#setSegmentSize(0);
   }
 

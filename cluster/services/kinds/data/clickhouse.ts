@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { claimOf, demandsOf, oneANode } from '../../pod-demands.ts';
-import { defineService, type ServiceOrder } from '../../service-kind.ts';
+import { claimOf, onePodPerNode, podResources } from '../../pod-demands.ts';
+import { defineService, type ServiceInstance } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { copies, processors, votingCopies } from '../../values/value-rule.ts';
+import { cpuRule, quorumReplicaCountRule, replicaCountRule } from '../../values/value-rule.ts';
 
 const images = { server: 'clickhouse/clickhouse-server:25.3', keeper: 'clickhouse/clickhouse-keeper:25.3' };
 
@@ -12,10 +12,10 @@ export const clickhouse = defineService({
   purpose: 'ClickHouse, one shard, with its keepers',
   needs: ['clickhouse-operator', 'storage'],
   values: {
-    replicas: copies(2),
-    keepers: votingCopies,
+    replicas: replicaCountRule(2),
+    keepers: quorumReplicaCountRule,
     size: amount('10Gi', '1Gi'),
-    cpu: processors('1'),
+    cpu: cpuRule('1'),
     memory: amount('4Gi', '2Gi'),
   },
   objects: (order) => {
@@ -52,7 +52,7 @@ export const clickhouse = defineService({
 const passwordOf = (name: string) => `${name}-password`;
 
 /** ClickHouse Keeper, which coordinates the replicas. */
-const keeperOf = ({ name, namespace, values, facts }: ServiceOrder<'keepers'>): KubeObject => ({
+const keeperOf = ({ name, namespace, values, facts }: ServiceInstance<'keepers'>): KubeObject => ({
   apiVersion: 'clickhouse-keeper.altinity.com/v1',
   kind: 'ClickHouseKeeperInstallation',
   metadata: { name: `${name}-keeper`, namespace },
@@ -68,7 +68,7 @@ const keeperOf = ({ name, namespace, values, facts }: ServiceOrder<'keepers'>): 
 });
 
 /** The operator creates a Service for each keeper. */
-function keeperNodes({ name, namespace, facts }: ServiceOrder<'keepers'>) {
+function keeperNodes({ name, namespace, facts }: ServiceInstance<'keepers'>) {
   const host = `chk-${name}-keeper-all-0-{{ . }}.${namespace}.svc.${facts.dnsDomain}`;
   return unquoted(`[{{ range until (int .Values.keepers) }}{ host: ${host}, port: 2181 }, {{ end }}]`);
 }
@@ -84,10 +84,10 @@ function podsOf(name: string, container: string, image: string, wish: Record<'cp
           name: 'main',
           metadata: { labels },
           spec: {
-            affinity: oneANode(labels),
+            affinity: onePodPerNode(labels),
             // Both images write as this group.
             securityContext: { fsGroup: 101 },
-            containers: [{ name: container, image, resources: demandsOf(wish) }],
+            containers: [{ name: container, image, resources: podResources(wish) }],
           },
         },
       ],

@@ -1,19 +1,19 @@
 import { ferretdbImages, ferretdbObjects } from '../../../catalog/ferretdb/ferretdb-objects.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, hasCopies } from '../../pod-demands.ts';
+import { hasMultipleReplicas, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { copies, processors, volumesFor } from '../../values/value-rule.ts';
+import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 export const ferretdb = defineService({
   id: 'ferretdb',
   purpose: 'FerretDB, which speaks to clients of MongoDB',
   needs: ['postgres-operator', 'storage'],
   values: {
-    replicas: copies(2),
+    replicas: replicaCountRule(2),
     size: amount('10Gi', '1Gi'),
-    volumes: volumesFor('replicas'),
-    cpu: processors('500m'),
+    volumes: storageClassRule('replicas'),
+    cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),
   },
   objects: ({ name, namespace, values }) => {
@@ -22,9 +22,9 @@ export const ferretdb = defineService({
       name,
       namespace,
       replicas,
-      hasCopies,
+      hasMultipleReplicas,
       storage: { size: values.size, storageClass: values.volumes },
-      resources: demandsOf(values),
+      resources: podResources(values),
     });
   },
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],

@@ -1,18 +1,18 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, oneANode } from '../../pod-demands.ts';
+import { onePodPerNode, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { processors, volumesFor, votingCopies } from '../../values/value-rule.ts';
+import { cpuRule, quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 export const kafka = defineService({
   id: 'kafka',
   purpose: 'Kafka, open to all pods of the tenant',
   needs: ['kafka-operator', 'storage'],
   values: {
-    replicas: votingCopies,
+    replicas: quorumReplicaCountRule,
     size: amount('10Gi', '1Gi'),
-    volumes: volumesFor('replicas'),
-    cpu: processors('500m'),
+    volumes: storageClassRule('replicas'),
+    cpu: cpuRule('500m'),
     memory: amount('2Gi', '1Gi'),
   },
   objects: ({ name, namespace, values }) => {
@@ -50,7 +50,7 @@ export const kafka = defineService({
         spec: {
           replicas,
           roles: ['controller', 'broker'],
-          resources: demandsOf(values),
+          resources: podResources(values),
           storage: {
             type: 'jbod',
             volumes: [
@@ -64,7 +64,7 @@ export const kafka = defineService({
               },
             ],
           },
-          template: { pod: { affinity: oneANode({ ...cluster, 'strimzi.io/pool-name': name }) } },
+          template: { pod: { affinity: onePodPerNode({ ...cluster, 'strimzi.io/pool-name': name }) } },
         },
       },
     ];

@@ -1,8 +1,8 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, hasCopies } from '../../pod-demands.ts';
+import { hasMultipleReplicas, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { copies, processors, volumesFor } from '../../values/value-rule.ts';
+import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 /** The operator generates the Secret if it does not exist. */
 const passwordIn = (name: string) => ({ name, key: 'password', generate: true });
@@ -14,10 +14,10 @@ export const mariadb = defineService({
   purpose: 'MariaDB, which speaks MySQL, with a database `app`',
   needs: ['mariadb-operator', 'storage'],
   values: {
-    replicas: copies(2),
+    replicas: replicaCountRule(2),
     size: amount('10Gi', '1Gi'),
-    volumes: volumesFor('replicas'),
-    cpu: processors('500m'),
+    volumes: storageClassRule('replicas'),
+    cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
   },
   objects: ({ name, namespace, values }) => {
@@ -30,14 +30,14 @@ export const mariadb = defineService({
         spec: {
           replicas,
           image,
-          replication: { enabled: hasCopies },
+          replication: { enabled: hasMultipleReplicas },
           replicasAllowEvenNumber: true,
           rootPasswordSecretKeyRef: passwordIn(`${name}-root`),
           database: 'app',
           username: 'app',
           passwordSecretKeyRef: passwordIn(`${name}-app`),
           storage: { size: values.size, storageClassName: values.volumes },
-          resources: demandsOf(values),
+          resources: podResources(values),
           affinity: { antiAffinityEnabled: true },
         },
       },

@@ -1,19 +1,19 @@
 import { nats as component, natsChart } from '../../../catalog/nats/nats.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, hasCopies } from '../../pod-demands.ts';
+import { hasMultipleReplicas, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { processors, votingCopies } from '../../values/value-rule.ts';
+import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
 
 export const nats = defineService({
   id: 'nats',
   purpose: 'NATS with JetStream, open to all pods of the tenant',
   needs: ['storage'],
   values: {
-    replicas: votingCopies,
+    replicas: quorumReplicaCountRule,
     size: amount('10Gi', '1Gi'),
-    cpu: processors('100m'),
+    cpu: cpuRule('100m'),
     memory: amount('512Mi', '128Mi'),
   },
   objects: ({ name, namespace, values, facts }) => {
@@ -22,14 +22,14 @@ export const nats = defineService({
       fullnameOverride: name,
       config: {
         cluster: {
-          enabled: hasCopies,
+          enabled: hasMultipleReplicas,
           replicas,
           routeURLs: { useFQDN: true, k8sClusterDomain: facts.dnsDomain },
         },
         // Replicated storage, because a stream has one replica by default.
         jetstream: { enabled: true, fileStore: { pvc: { size: values.size, storageClassName: 'replicated' } } },
       },
-      container: { merge: { resources: demandsOf(values) } },
+      container: { merge: { resources: podResources(values) } },
       podTemplate: {
         topologySpreadConstraints: { 'kubernetes.io/hostname': { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' } },
       },

@@ -1,8 +1,8 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, hasCopies } from '../../pod-demands.ts';
+import { hasMultipleReplicas, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { copies, processors, volumesFor } from '../../values/value-rule.ts';
+import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 /** Changing the major version here would upgrade every running database. Add a value for that instead. */
 const image = 'ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie';
@@ -12,10 +12,10 @@ export const postgres = defineService({
   purpose: 'PostgreSQL with a database `app`',
   needs: ['postgres-operator', 'storage'],
   values: {
-    replicas: copies(2),
+    replicas: replicaCountRule(2),
     size: amount('10Gi', '1Gi'),
-    volumes: volumesFor('replicas'),
-    cpu: processors('500m'),
+    volumes: storageClassRule('replicas'),
+    cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
   },
   objects: ({ name, namespace, values }) => {
@@ -29,10 +29,10 @@ export const postgres = defineService({
           instances,
           imageName: image,
           storage: { size: values.size, storageClass: values.volumes },
-          resources: demandsOf(values),
+          resources: podResources(values),
           affinity: { podAntiAffinityType: 'required' },
           // With a single replica, a PodDisruptionBudget would block every drain.
-          enablePDB: hasCopies,
+          enablePDB: hasMultipleReplicas,
         },
       },
     ];

@@ -1,8 +1,8 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, oneANode } from '../../pod-demands.ts';
+import { onePodPerNode, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { processors, votingCopies } from '../../values/value-rule.ts';
+import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
 
 const image = 'rabbitmq:4.2-management';
 
@@ -11,9 +11,9 @@ export const rabbitmq = defineService({
   purpose: 'RabbitMQ with its management pages',
   needs: ['rabbitmq-operator', 'storage'],
   values: {
-    replicas: votingCopies,
+    replicas: quorumReplicaCountRule,
     size: amount('10Gi', '1Gi'),
-    cpu: processors('500m'),
+    cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),
   },
   objects: ({ name, namespace, values }) => [
@@ -26,8 +26,8 @@ export const rabbitmq = defineService({
         image,
         // Replicated storage, because RabbitMQ replicates only the queues that opt in.
         persistence: { storage: values.size, storageClassName: 'replicated' },
-        resources: demandsOf(values),
-        affinity: oneANode({ 'app.kubernetes.io/name': name }),
+        resources: podResources(values),
+        affinity: onePodPerNode({ 'app.kubernetes.io/name': name }),
       },
     },
   ],

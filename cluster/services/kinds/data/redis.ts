@@ -1,8 +1,8 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { claimOf, demandsOf } from '../../pod-demands.ts';
+import { claimOf, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { copies, processors, volumesFor, votingCopies } from '../../values/value-rule.ts';
+import { cpuRule, quorumReplicaCountRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 const image = 'redis:6.2.6-alpine';
 
@@ -11,11 +11,11 @@ export const redis = defineService({
   purpose: 'Redis, whose sentinels choose another master when one is lost',
   needs: ['redis-operator', 'storage'],
   values: {
-    replicas: copies(2),
-    sentinels: votingCopies,
+    replicas: replicaCountRule(2),
+    sentinels: quorumReplicaCountRule,
     size: amount('1Gi', '1Gi'),
-    volumes: volumesFor('replicas'),
-    cpu: processors('100m'),
+    volumes: storageClassRule('replicas'),
+    cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
   },
   objects: ({ name, namespace, values }) => {
@@ -29,12 +29,12 @@ export const redis = defineService({
           sentinel: {
             image,
             replicas: unquoted(values.sentinels),
-            resources: demandsOf({ cpu: '50m', memory: '64Mi' }),
+            resources: podResources({ cpu: '50m', memory: '64Mi' }),
           },
           redis: {
             image,
             replicas,
-            resources: demandsOf(values),
+            resources: podResources(values),
             storage: {
               keepAfterDeletion: true,
               persistentVolumeClaim: {

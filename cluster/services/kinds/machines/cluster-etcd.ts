@@ -1,9 +1,9 @@
 import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { demandsOf, oneANode } from '../../pod-demands.ts';
-import type { ServiceChart, ServiceOrder } from '../../service-kind.ts';
-import { volumesFor, votingCopies } from '../../values/value-rule.ts';
+import { onePodPerNode, podResources } from '../../pod-demands.ts';
+import type { ServiceChart, ServiceInstance } from '../../service-kind.ts';
+import { quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 const etcd = { apiVersion: 'etcd-operator.cozystack.io/v1alpha2', kind: 'EtcdCluster' };
 
@@ -12,15 +12,15 @@ const version = '3.6.11';
 export const clusterEtcd: ServiceChart<'members' | 'volumes'> = {
   id: 'etcd',
   purpose: 'the etcd of a Kubernetes cluster',
-  values: { members: votingCopies, volumes: volumesFor('members') },
+  values: { members: quorumReplicaCountRule, volumes: storageClassRule('members') },
   objects: etcdObjects,
   ready: [{ ...etcd, condition: 'Available' }],
   images: [`quay.io/coreos/etcd:v${version}`],
 };
 
 /** An etcd that accepts only client certificates from its own CA. */
-function etcdObjects({ name, namespace, values }: ServiceOrder<'members' | 'volumes'>): readonly KubeObject[] {
-  const authority = authorityOf(name);
+function etcdObjects({ name, namespace, values }: ServiceInstance<'members' | 'volumes'>): readonly KubeObject[] {
+  const authority = caNameOf(name);
   const issuer = { name: authority, kind: 'Issuer' };
   return [
     {
@@ -50,8 +50,8 @@ function etcdObjects({ name, namespace, values }: ServiceOrder<'members' | 'volu
         version,
         replicas: unquoted(values.members),
         storage: { size: '4Gi', storageClassName: values.volumes },
-        resources: demandsOf({ cpu: '100m', memory: '512Mi' }),
-        affinity: oneANode({ 'etcd-operator.cozystack.io/cluster': name }),
+        resources: podResources({ cpu: '100m', memory: '512Mi' }),
+        affinity: onePodPerNode({ 'etcd-operator.cozystack.io/cluster': name }),
         tls: {
           client: { certManager: { serverIssuerRef: issuer, operatorClientIssuerRef: issuer } },
           peer: { certManager: { issuerRef: issuer } },
@@ -75,11 +75,11 @@ export function dataStoreFor(name: string, etcdName: string, namespace: string):
       driver: 'etcd',
       endpoints: [`${etcdName}-client.${namespace}.svc:2379`],
       tlsConfig: {
-        certificateAuthority: pairIn(authorityOf(etcdName)),
+        certificateAuthority: pairIn(caNameOf(etcdName)),
         clientCertificate: pairIn(`${etcdName}-operator-client-tls`),
       },
     },
   };
 }
 
-const authorityOf = (name: string) => `${name}-authority`;
+const caNameOf = (name: string) => `${name}-authority`;

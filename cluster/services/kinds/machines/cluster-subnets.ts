@@ -5,7 +5,7 @@ import { oneOf, type ValueRule } from '../../values/value-rule.ts';
 /** The pod subnet and the Service subnet. */
 type Subnets = readonly [pods: string, services: string];
 
-const usual: Subnets = ['10.243.0.0/16', '10.95.0.0/16'];
+const defaultSubnets: Subnets = ['10.243.0.0/16', '10.95.0.0/16'];
 const others: readonly Subnets[] = [
   ['172.28.0.0/16', '172.29.0.0/16'],
   ['192.168.0.0/17', '192.168.128.0/17'],
@@ -24,7 +24,7 @@ export const subnetRule = (which: 0 | 1): ValueRule =>
  * Picks subnets for a tenant cluster. They must not overlap the host cluster's, where its workers and API have their
  * addresses.
  */
-export const clusterSubnets = (facts: PlatformFacts): Subnets => freeSubnets(facts)[0] ?? usual;
+export const clusterSubnets = (facts: PlatformFacts): Subnets => freeSubnets(facts)[0] ?? defaultSubnets;
 
 function freeSubnets(facts: PlatformFacts): readonly Subnets[] {
   const { podSubnet, serviceSubnet, controlPlanes, serviceAddresses } = facts;
@@ -32,8 +32,8 @@ function freeSubnets(facts: PlatformFacts): readonly Subnets[] {
   const taken = parsed([podSubnet, serviceSubnet, ...addresses.map((address) => `${address}/32`)]);
   const isFree = (subnets: Subnets) =>
     parsed(subnets).every((one) => taken.every((other) => !subnetsOverlap(one, other)));
-  const free = [usual, ...others].filter(isFree);
-  return free.length > 0 ? free : [usual];
+  const free = [defaultSubnets, ...others].filter(isFree);
+  return free.length > 0 ? free : [defaultSubnets];
 }
 
 const parsed = (texts: readonly string[]): readonly Ipv4Subnet[] =>

@@ -3,7 +3,7 @@ import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { openToWorld } from '../../outside-access.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
-import { copies, oneOf } from '../../values/value-rule.ts';
+import { oneOf, replicaCountRule } from '../../values/value-rule.ts';
 import { controlPlaneObjects, controlPlanePods, controlPlaneReady } from './cluster-control-plane.ts';
 import { clusterEtcd, dataStoreFor } from './cluster-etcd.ts';
 import { subnetRule } from './cluster-subnets.ts';
@@ -22,7 +22,7 @@ export const kubernetes = defineService({
       () => 'v1.34.1',
       () => versions,
     ),
-    replicas: copies(2),
+    replicas: replicaCountRule(2),
     workers: {
       allowed: () => 'a number of virtual machines from 1 to 99',
       schema: () => ({ type: 'integer', minimum: 1, maximum: 99 }),

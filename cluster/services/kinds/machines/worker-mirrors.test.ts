@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { registries } from '../../../../core/rack-spec/keys/registries.ts';
-import { problemsOf } from '../../../../test/catalog/definition-problems.ts';
-import { everyTemplate } from '../../../../test/catalog/every-order.ts';
+import { crdProblems } from '../../../../test/catalog/definition-problems.ts';
+import { allTemplateObjects } from '../../../../test/catalog/every-order.ts';
 import { rackWith } from '../../../../test/catalog/rack-with.ts';
 import { digList, digText } from '../../../kube/kube-object.ts';
 
 function filesWith(mirrors: object): Record<string, string | undefined> {
   const spec = { ...rackWith({ profile: 'full' }), registries: registries.parse({ mirrors }) };
-  const template = everyTemplate(spec).find(({ kind }) => kind === 'KubeadmConfigTemplate')!;
-  expect(problemsOf(template)).toEqual([]);
+  const template = allTemplateObjects(spec).find(({ kind }) => kind === 'KubeadmConfigTemplate')!;
+  expect(crdProblems(template)).toEqual([]);
   const files = digList(template, 'spec', 'template', 'spec', 'files');
   return Object.fromEntries(files.map((one) => [digText(one, 'path') ?? '', digText(one, 'content')]));
 }

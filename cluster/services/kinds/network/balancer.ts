@@ -1,9 +1,9 @@
 import { haproxy } from '../../../catalog/haproxy/haproxy.ts';
-import { atOutsideAddress } from '../../outside-access.ts';
+import { describeExternalAddress } from '../../outside-access.ts';
 import { defineService } from '../../service-kind.ts';
 import { port, targets } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
-import { copies, processors } from '../../values/value-rule.ts';
+import { cpuRule, replicaCountRule } from '../../values/value-rule.ts';
 import { fullAddress, proxyObjects, proxyPort } from './proxy-objects.ts';
 
 export const balancer = defineService({
@@ -13,8 +13,8 @@ export const balancer = defineService({
   values: {
     targets,
     port: port('443'),
-    replicas: copies(2),
-    cpu: processors('100m'),
+    replicas: replicaCountRule(2),
+    cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
   },
   objects: ({ name, namespace, values, facts }) => {
@@ -53,5 +53,5 @@ export const balancer = defineService({
     });
   },
   images: haproxy.images,
-  access: (order) => `${atOutsideAddress(order)}, port ${order.values.port}`,
+  access: (order) => `${describeExternalAddress(order)}, port ${order.values.port}`,
 });

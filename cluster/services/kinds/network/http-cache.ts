@@ -1,9 +1,9 @@
-import { atOutsideAddress } from '../../outside-access.ts';
+import { describeExternalAddress } from '../../outside-access.ts';
 import { claimOf } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { port, webServer } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
-import { copies, processors } from '../../values/value-rule.ts';
+import { cpuRule, replicaCountRule } from '../../values/value-rule.ts';
 import { fullAddress, proxyObjects, proxyPort } from './proxy-objects.ts';
 
 const image = 'docker.io/library/nginx:1.30.8-alpine';
@@ -15,9 +15,9 @@ export const httpCache = defineService({
   values: {
     origin: webServer,
     port: port('80'),
-    replicas: copies(2),
+    replicas: replicaCountRule(2),
     size: amount('10Gi', '1Gi'),
-    cpu: processors('100m'),
+    cpu: cpuRule('100m'),
     memory: amount('256Mi', '128Mi'),
   },
   objects: ({ name, namespace, values, facts }) => {
@@ -39,7 +39,7 @@ export const httpCache = defineService({
     });
   },
   images: [image],
-  access: (order) => `${atOutsideAddress(order)}, port ${order.values.port}`,
+  access: (order) => `${describeExternalAddress(order)}, port ${order.values.port}`,
 });
 
 /** The nginx config. The cache limit leaves headroom on the volume for new files that are not counted yet. */

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { outsideAddress } from '../../outside-access.ts';
-import { demandsOf, oneANode } from '../../pod-demands.ts';
+import { exposeWithLoadBalancer } from '../../outside-access.ts';
+import { onePodPerNode, podResources } from '../../pod-demands.ts';
 
 interface Proxy {
   readonly name: string;
@@ -44,7 +44,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
           // The config is part of the pod template, so a change restarts the pods immediately.
           metadata: { labels: pods, annotations: { [settingsMark]: settings } },
           spec: {
-            affinity: oneANode(pods),
+            affinity: onePodPerNode(pods),
             automountServiceAccountToken: false,
             securityContext: { runAsNonRoot: true, runAsUser: user, runAsGroup: user, fsGroup: user },
             containers: [
@@ -54,7 +54,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
                 command: [...command, '/settings/proxy.conf'],
                 ports: [{ containerPort: proxyPort }],
                 readinessProbe: { tcpSocket: { port: proxyPort } },
-                resources: demandsOf(values),
+                resources: podResources(values),
                 volumeMounts: mounts,
               },
             ],
@@ -71,7 +71,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
         },
       },
     },
-    ...outsideAddress({ name, namespace, pods, port: String(proxyPort), protocols: ['TCP'] }, values.port),
+    ...exposeWithLoadBalancer({ name, namespace, pods, port: String(proxyPort), protocols: ['TCP'] }, values.port),
     disruptionBudget(name, namespace, pods),
   ];
 }

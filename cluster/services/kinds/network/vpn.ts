@@ -1,10 +1,10 @@
 import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
-import { outsideAddress } from '../../outside-access.ts';
-import { claimOf, demandsOf } from '../../pod-demands.ts';
+import { exposeWithLoadBalancer } from '../../outside-access.ts';
+import { claimOf, podResources } from '../../pod-demands.ts';
 import { defineService } from '../../service-kind.ts';
 import { host, port } from '../../values/address-rule.ts';
 import { amount } from '../../values/amount.ts';
-import { processors } from '../../values/value-rule.ts';
+import { cpuRule } from '../../values/value-rule.ts';
 
 const image = 'quay.io/outline/shadowbox:v1.12.3';
 const state = '/root/shadowbox/persisted-state';
@@ -16,7 +16,7 @@ export const vpn = defineService({
   values: {
     host: host('the name or address by which people reach it from outside'),
     port: port('443'),
-    cpu: processors('100m'),
+    cpu: cpuRule('100m'),
     memory: amount('512Mi', '256Mi'),
   },
   objects: ({ name, namespace, values }) => {
@@ -72,7 +72,7 @@ export const vpn = defineService({
                     { name: 'SB_PRIVATE_KEY_FILE', value: '/certificate/tls.key' },
                   ],
                   readinessProbe: { tcpSocket: { port: 8081 } },
-                  resources: demandsOf(values),
+                  resources: podResources(values),
                   volumeMounts: [data, { name: 'certificate', mountPath: '/certificate', readOnly: true }],
                 },
               ],
@@ -82,7 +82,7 @@ export const vpn = defineService({
           volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claimOf('1Gi', 'replicated') }],
         },
       },
-      ...outsideAddress({ name, namespace, pods, port: values.port, protocols: ['TCP', 'UDP'] }),
+      ...exposeWithLoadBalancer({ name, namespace, pods, port: values.port, protocols: ['TCP', 'UDP'] }),
     ];
   },
   images: [image],
