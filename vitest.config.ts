@@ -9,7 +9,7 @@ const suite = (name: string, include: string[], testTimeoutMs: number, hookTimeo
 /** For suites that run the bundled command against a simulated rack. */
 const onRacks = (project: ReturnType<typeof suite>) => ({
   ...project,
-  test: { ...project.test, globalSetup: 'test/sim/site/bundle-program.ts' },
+  test: { ...project.test, globalSetup: 'test/sim/harness/bundle-program.ts' },
 });
 
 /** One project per suite; test/runner/suites.ts says what each needs. No retries: a flaky test is a bug. */

@@ -39,7 +39,7 @@ import { addPowerCommand } from './commands/power/power-command.ts';
 import { addRackCommand } from './commands/power/rack-command.ts';
 import { addStorageCommand } from './commands/storage/storage-command.ts';
 import { addCheckCommand } from './commands/upgrade/check-command.ts';
-import { addControlCommands } from './commands/upgrade/order-command.ts';
+import { addControlCommands } from './commands/upgrade/control-commands.ts';
 import { addRollbackCommand } from './commands/upgrade/rollback-command.ts';
 import { addUpgradeCommand } from './commands/upgrade/upgrade-command.ts';
 import { addVersionCommand } from './commands/version-command.ts';

@@ -1,8 +1,8 @@
-import { listDirectories } from './adapters/files/folders-in.ts';
 import { largeFilesFor } from './adapters/files/large-files.ts';
+import { listDirectories } from './adapters/files/list-directories.ts';
 import { findLockHolder, lockDirectory } from './adapters/files/lock-directory.ts';
 import { filesFor } from './adapters/files/node-files.ts';
-import { findSudoUser } from './adapters/host/find-caller.ts';
+import { findSudoUser } from './adapters/host/find-sudo-user.ts';
 import { nodeClock } from './adapters/host/node-clock.ts';
 import { nodeNetwork } from './adapters/host/node-network.ts';
 import { nodeRandom } from './adapters/host/node-random.ts';
@@ -18,14 +18,15 @@ export const nodeWorld: World = {
   files: filesFor(caller),
   clock: nodeClock,
   random: nodeRandom,
-  askHttp: async (call, signal) => (await import('./adapters/sockets/http/ask-http.ts')).askHttp(call, signal),
-  askPinned: async (call, signal) => (await import('./adapters/sockets/http/ask-pinned.ts')).askPinned(call, signal),
-  knockUdp: async (...asked) => (await import('./adapters/sockets/udp/knock-udp.ts')).knockUdp(...asked),
+  askHttp: async (call, signal) => (await import('./adapters/sockets/http/request-http.ts')).askHttp(call, signal),
+  askPinned: async (call, signal) =>
+    (await import('./adapters/sockets/http/request-pinned.ts')).askPinned(call, signal),
+  knockUdp: async (...asked) => (await import('./adapters/sockets/udp/probe-udp.ts')).knockUdp(...asked),
   openHttp: async (call, signal) => (await import('./adapters/sockets/http/open-http.ts')).openHttp(call, signal),
   runProgram: async (call, signal) =>
     (await import('./adapters/host/run-program.ts')).runProgramFor(caller)(call, signal),
   largeFiles: largeFilesFor(caller),
-  inScratchFolder: async (use) => (await import('./adapters/files/in-scratch-folder.ts')).tempDirectoryFor(caller)(use),
+  inScratchFolder: async (use) => (await import('./adapters/files/temp-directory.ts')).tempDirectoryFor(caller)(use),
   // Under sudo, look for state, secrets and configs in the invoking user's home.
   env: caller === undefined ? process.env : { ...process.env, HOME: caller.home },
   workingDirectory: process.cwd(),
@@ -52,7 +53,7 @@ export const nodeWorld: World = {
     };
   },
   interruptKey: async () => (await import('./adapters/host/interrupt-key.ts')).interruptKey(),
-  runHere: async (words) => (await import('./adapters/host/run-here.ts')).runInTerminal(words),
+  runHere: async (words) => (await import('./adapters/host/run-in-terminal.ts')).runInTerminal(words),
   openThread: async (module) => (await import('./adapters/host/open-thread.ts')).openThread(module),
   exit: (code) => process.exit(code),
 };

@@ -3,7 +3,7 @@ import type { ExitCode } from '../core/fault.ts';
 import about from '../package.json' with { type: 'json' };
 import { createProgram } from './create-program.ts';
 import type { Cli } from './session/cli.ts';
-import { isInteractiveTerminal } from './session/is-person-there.ts';
+import { isInteractiveTerminal } from './session/is-interactive-terminal.ts';
 import { quoteArgument } from './session/printing/quote-argument.ts';
 import type { World } from './session/world.ts';
 
@@ -19,7 +19,7 @@ export async function runCli(argv: readonly string[], world: World): Promise<Exi
   };
   try {
     if (argv.every((word) => word === '--readonly') && isInteractiveTerminal(world)) {
-      const { runTui } = await import('./screen/run-screen.ts');
+      const { runTui } = await import('./tui/run-tui.ts');
       return await runTui({ readonly: argv.length > 0 }, world);
     }
     await createProgram(cli, about.version, argv[0]).parseAsync(argv, { from: 'user' });

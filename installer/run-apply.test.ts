@@ -5,7 +5,7 @@ import type { OpenRack, RackPorts } from '../rack/run/open-rack.ts';
 import { trueRandom } from '../talos/testing/true-random.ts';
 import { MemoryFiles } from '../test/fakes/memory-files.ts';
 import { VirtualClock } from '../test/fakes/virtual-clock.ts';
-import { healthySpec } from './checks/testing/healthy-rack.ts';
+import { healthySpec } from './preflight/testing/healthy-rack.ts';
 import { type ApplyOptions, runApply } from './run-apply.ts';
 import { rackFileDigest } from './run-plan-install.ts';
 

@@ -2,19 +2,19 @@ import type { ExitCode } from '../core/fault.ts';
 import type { PlanView } from '../core/plan/plan-view.ts';
 import { type Millis, renderDuration } from '../core/values/millis.ts';
 import { spanBetween } from '../core/values/timestamp.ts';
-import { withFingerprints } from '../rack/file/give-fingerprints.ts';
+import { withFingerprints } from '../rack/file/with-fingerprints.ts';
 import type { Approval } from '../rack/run/approve-plan.ts';
 import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { operate } from '../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
 import { servingPlatform } from './artifact/serving-platform.ts';
-import { ensureOverride } from './checks/override.ts';
+import { fullInstall, handOffOutcome, unpreparedPlan } from './plan/full-install.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
-import { fullInstall, handOffOutcome, unpreparedPlan } from './plan/whole-install.ts';
 import { comparePlans } from './plan-file/compare-plans.ts';
 import { type PlanFile, stalePlanAge } from './plan-file/plan-file.ts';
 import { factsChanged, planOfOtherRack, rackFileChanged } from './plan-file/plan-file-faults.ts';
+import { ensureOverride } from './preflight/override.ts';
 import { rackFileDigest } from './run-plan-install.ts';
 
 export interface ApplyOptions extends RackOptions {

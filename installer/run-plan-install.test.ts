@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OpenRack } from '../rack/run/open-rack.ts';
 import { MemoryFiles } from '../test/fakes/memory-files.ts';
-import { healthySpec } from './checks/testing/healthy-rack.ts';
+import { healthySpec } from './preflight/testing/healthy-rack.ts';
 import { rackFileDigest } from './run-plan-install.ts';
 
 describe('rackFileDigest', () => {

@@ -7,13 +7,13 @@ import type { Approval } from '../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { runProposal } from '../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
-import { parseOverrides } from './checks/override.ts';
+import { fullInstall, unpreparedPlan } from './plan/full-install.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
-import { fullInstall, unpreparedPlan } from './plan/whole-install.ts';
 import { planChanges } from './plan-file/plan-changes.ts';
 import { factsOf } from './plan-file/plan-facts.ts';
 import { renderPlanFile } from './plan-file/plan-file.ts';
+import { parseOverrides } from './preflight/override.ts';
 
 export interface PlanInstallOptions extends RackOptions {
   readonly discoveryTimeout: Millis;

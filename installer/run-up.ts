@@ -5,11 +5,11 @@ import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { operate } from '../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
 import { servingPlatform } from './artifact/serving-platform.ts';
-import { parseOverrides } from './checks/override.ts';
+import { fullInstall, handOffOutcome, unpreparedPlan } from './plan/full-install.ts';
 import { proposeInstall } from './plan/propose-install.ts';
 import { ensureNoneJoins } from './plan/refuse-install.ts';
-import { fullInstall, handOffOutcome, unpreparedPlan } from './plan/whole-install.ts';
 import { withVolumes } from './plan/with-volumes.ts';
+import { parseOverrides } from './preflight/override.ts';
 
 export interface UpOptions extends RackOptions {
   readonly approval: Approval;

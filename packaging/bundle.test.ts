@@ -44,7 +44,7 @@ describe('what a command loads', () => {
   });
 
   it('emits the TUI reader thread as a separate entry that does not run the CLI again', () => {
-    const [thread] = withModule('bin/screen/reading-thread.ts');
+    const [thread] = withModule('bin/tui/reading-thread.ts');
     expect(thread).toBe('reading-thread.js');
     expect(chunks.flatMap(({ imports }) => imports)).not.toContain('rackwright.js');
   });

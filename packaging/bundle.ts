@@ -15,11 +15,11 @@ export const together = [
   { name: 'quick-zod', test: /^rackwright:zod$/ },
   { name: 'certificates', test: /\/bin\/actions\/access\/list-certs\.ts$/ },
   { name: 'rack-file', test: /\/bin\/session\/rack\/read-rack-place\.ts$/ },
-  { name: 'machines', test: /\/bin\/actions\/look\/get-machines\.ts$/ },
+  { name: 'machines', test: /\/bin\/actions\/inspect\/get-machines\.ts$/ },
 ];
 
 /** Worker thread entry points. The code that opens a thread finds it by this name, next to its own file. */
-const threads = { 'reading-thread': 'bin/screen/reading-thread.ts' };
+const threads = { 'reading-thread': 'bin/tui/reading-thread.ts' };
 
 /** Modules that may have side effects on import. All others are dropped when unused. */
 const withSideEffects = /\/node_modules\/(?!@kubernetes\/client-node\/dist\/)/;

@@ -6,7 +6,7 @@ import { SimDisk } from './disk/sim-disk.ts';
 import { connectToLan } from './network/lan-relay.ts';
 import { bootFromNetwork, type FirmwareDeps } from './network/sim-firmware.ts';
 import { leaseAddress } from './network/talos-dhcp.ts';
-import { type InjectedFailure, injectedFailures } from './node/ailments.ts';
+import { type InjectedFailure, injectedFailures } from './node/injected-failures.ts';
 import { runTalos } from './node/sim-talos.ts';
 import { type LimitedFault, limitedFaults, type TalosHost } from './node/talos-host.ts';
 import type { TalosNode } from './node/talos-node.ts';
@@ -16,7 +16,7 @@ import { type MachineStatistics, noCounts } from './statistics.ts';
 import { MachineTime } from './time/machine-time.ts';
 import { pace } from './time/pace.ts';
 import { scaledClock } from './time/scaled-clock.ts';
-import { aborted, sleepUnlessAborted } from './time/still-on.ts';
+import { aborted, sleepUnlessAborted } from './time/sleep-unless-aborted.ts';
 
 interface RackOfMachine {
   readonly scenario: RackScenario;

@@ -6,7 +6,7 @@ import type { SimDisk } from './disk/sim-disk.ts';
 import { runFlux } from './kubernetes/flux/flux-controllers.ts';
 import { runVolumes } from './linstor/run-volumes.ts';
 import { SimLinstor } from './linstor/sim-linstor.ts';
-import type { InjectedFailure } from './node/ailments.ts';
+import type { InjectedFailure } from './node/injected-failures.ts';
 import { bmcAddressOf, type RackScenario } from './scenario.ts';
 import { seededRandom } from './seeded-random.ts';
 import { SimMachine } from './sim-machine.ts';

@@ -1,11 +1,16 @@
 export { type BootMenuTarget, decideMenuKey, menuKeys } from './boot-menu/decide-menu-key.ts';
 export { parseBootMenu } from './boot-menu/parse-boot-menu.ts';
 export { type ChangeEffect, changeEffectOf } from './change/change-effect.ts';
+export {
+  type ComponentImages,
+  componentImagesIn,
+  versionOfImage,
+  withComponentImages,
+} from './change/component-images.ts';
 export { type CaTrust, type RotatableCa, readCaTrust, withCaTrust } from './change/config-trust.ts';
+export { vipsInConfig } from './change/config-vips.ts';
+export { type DesiredConfig, type KubernetesChange, renderDesiredConfig } from './change/desired-config.ts';
 export { configValueKey, digestConfig } from './change/digest-config.ts';
-export { type ComponentImages, componentImagesIn, versionOfImage, withComponentImages } from './change/part-images.ts';
-export { vipsInConfig } from './change/shared-addresses-in.ts';
-export { type DesiredConfig, type KubernetesChange, renderDesiredConfig } from './change/want-config.ts';
 export { withTimeServers } from './change/with-time-servers.ts';
 export { LineSplitter } from './client/line-splitter.ts';
 export type { CosiResource, ResourceKind } from './client/resources/cosi-resource.ts';
@@ -21,15 +26,15 @@ export {
   type TalosService,
   type TalosVersion,
 } from './client/talos-client.ts';
+export { type BuiltInComponents, builtInComponents } from './config/documents/built-in-components.ts';
+export { canReportConnectivity } from './config/documents/connectivity-probe.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';
-export { type BuiltInComponents, builtInComponents } from './config/documents/own-parts.ts';
-export { canReportConnectivity } from './config/documents/own-probe.ts';
 export { installerExtensions, installerImage, installerSchematic } from './config/installer-image.ts';
 export type { MachineConfigRequest } from './config/machine-config-request.ts';
 export { checkMaintenanceConfig, renderMaintenanceConfig } from './config/maintenance-config.ts';
 export { checkPatches, type RefusedPatch } from './config/patches/check-patches.ts';
 export { patchLayersOf } from './config/patches/config-patches.ts';
-export { fixKnownConfigIssues } from './config/patches/mend-config.ts';
+export { fixKnownConfigIssues } from './config/patches/fix-known-issues.ts';
 export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
 export { contractOf } from './document/talos-contract.ts';
@@ -59,24 +64,24 @@ export {
   decryptStream,
   encryptSecrets,
   encryptStream,
-} from './keys/secrets/seal-secrets.ts';
+} from './keys/secrets/encrypt-secrets.ts';
 export { parseSecretsFile, renderSecretsFile } from './keys/secrets/secrets-file.ts';
 export type { TalosSecrets } from './keys/secrets/talos-secrets.ts';
 export type { TalosKeys } from './keys/talos-keys.ts';
+export { ActivityLog, renderBootActivity } from './reading/activity-log.ts';
 export { compareSchematic } from './reading/compare-schematic.ts';
 export { ConsoleCertificates } from './reading/console-certificates.ts';
 export { describePull } from './reading/describe-pull.ts';
-export { openTalosReader, type TalosReader } from './reading/open-reading.ts';
+export { openTalosReader, type TalosReader } from './reading/open-reader.ts';
 export { type BootEntries, fallbackKey, nextBootEntryDiffers, readBootEntries } from './reading/read-boot-entries.ts';
 export { readEtcdPartition } from './reading/read-etcd-partition.ts';
 export { readMacs } from './reading/read-machine.ts';
+export { readTalosNodeHealth, type StaticPod, type TalosNodeHealth } from './reading/read-node-health.ts';
 export { type MachineStage, readStage } from './reading/read-stage.ts';
-export { readTalosNodeHealth, type StaticPod, type TalosNodeHealth } from './reading/read-vitals.ts';
-export { ActivityLog, renderBootActivity } from './reading/work-log.ts';
 export { type Schematic } from './schematic/schematic.ts';
 export { renderSchematic, schematicId } from './schematic/schematic-id.ts';
 export { validateConfig } from './validate/validate-config.ts';
-export type { CallOptions } from './wire/call-end.ts';
+export type { CallOptions } from './wire/call-deadline.ts';
 export type { TalosTarget } from './wire/open-channel.ts';
 export { pinTalos } from './wire/pin-talos.ts';
 export { probeTalosMode } from './wire/probe-talos-mode.ts';

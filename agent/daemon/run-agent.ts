@@ -3,8 +3,8 @@ import type { StatusLine } from '../../core/status-line.ts';
 import type { RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { DrillPorts } from '../etcd/backup/drill/drill-restore.ts';
-import { scheduleBackups } from './keep-backups.ts';
-import { notifyWebhook } from './tell-webhook.ts';
+import { notifyWebhook } from './notify-webhook.ts';
+import { scheduleBackups } from './schedule-backups.ts';
 import { watchCluster } from './watch-cluster.ts';
 
 export interface AgentOptions extends RackOptions {

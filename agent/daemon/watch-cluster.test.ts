@@ -3,10 +3,10 @@ import type { Event } from '../../core/event.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { evaluateStatus } from '../status/judge-cluster.ts';
+import { evaluateStatus } from '../status/evaluate-status.ts';
 import { nextCommands } from '../status/next-commands.ts';
-import { healthyCluster } from '../status/testing/well-cluster.ts';
-import { notifyWebhook } from './tell-webhook.ts';
+import { healthyCluster } from '../status/testing/healthy-cluster.ts';
+import { notifyWebhook } from './notify-webhook.ts';
 import { watchCluster } from './watch-cluster.ts';
 
 const silent: StatusLine = {

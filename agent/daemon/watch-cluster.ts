@@ -3,8 +3,8 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import { isProblem } from '../status/judge-cluster.ts';
-import { debounceProblems, diffProblems } from './steady-troubles.ts';
+import { isProblem } from '../status/evaluate-status.ts';
+import { debounceProblems, diffProblems } from './debounce-problems.ts';
 
 /** Poll interval. A problem is reported after two polls. */
 const pollInterval: Millis = seconds(30);

@@ -2,7 +2,7 @@ import type { Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { cordonNode } from './cordon.ts';
 import { drainNode } from './drain/drain-node.ts';
-import { drainGates } from './gates/workloads/emptying-gates.ts';
+import { drainGates } from './gates/workloads/drain-gates.ts';
 import type { HealthDeps } from './wait-healthy.ts';
 
 /**

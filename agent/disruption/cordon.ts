@@ -2,8 +2,8 @@ import { isCordoned, type KubeClient, type KubeObject } from '../../cluster/inde
 import { defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { clearUpgradeStarted } from './begun-mark.ts';
 import { daemonSetsGate } from './gates/workloads/daemon-sets-gate.ts';
+import { clearUpgradeStarted } from './upgrade-started-annotation.ts';
 
 /**
  * Node annotation that distinguishes Rackwright's cordons from others, which are left in place. `talos.dev/cordoned` is

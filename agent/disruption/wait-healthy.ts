@@ -3,10 +3,10 @@ import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, seconds } from '../../core/values/millis.ts';
-import { machineProblems, unmetTalosConditions } from '../../installer/steps/judge-vitals.ts';
+import { machineProblems, unmetTalosConditions } from '../../installer/steps/machine-problems.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
-import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
+import type { FindMachine } from '../../rack/machines/matching/find-machine.ts';
 import { canReportConnectivity, fallbackKey, readBootEntries, readTalosNodeHealth } from '../../talos/index.ts';
 
 /** How long a node must stay healthy. A faulty Talos version usually fails soon after it boots. */

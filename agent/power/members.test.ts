@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { evaluateGates } from '../../core/plan/gate.ts';
+import { InMemoryRack } from '../../test/fakes/cluster/in-memory-rack.ts';
 import { localVolume } from '../../test/fakes/local-volume.ts';
-import { InMemoryRack } from '../../test/fakes/mortal/mortal-rack.ts';
 import { memberGates } from './members.ts';
 
 it.each([

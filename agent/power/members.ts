@@ -2,13 +2,13 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Gate } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { queryEtcdClusterWithout } from '../../rack/access/etcd-cluster.ts';
-import { machineFinder } from '../../rack/machines/choosing/find-machine.ts';
-import type { PowerOffOptions } from '../../rack/power/switch-off.ts';
+import { machineFinder } from '../../rack/machines/matching/find-machine.ts';
+import type { PowerOffOptions } from '../../rack/power/power-off.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import type { DisruptionPolicy } from '../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
 import { drbdGate } from '../disruption/gates/drbd-gate.ts';
-import { etcdQuorumGate } from '../disruption/gates/etcd-majority-gate.ts';
-import { nodesReadyGate } from '../disruption/gates/workloads/neighbours-gate.ts';
+import { etcdQuorumGate } from '../disruption/gates/etcd-quorum-gate.ts';
+import { nodesReadyGate } from '../disruption/gates/workloads/nodes-ready-gate.ts';
 
 /** A machine that belongs to the cluster. */
 export interface Member {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
-import { healthySpec } from '../../installer/checks/testing/healthy-rack.ts';
+import { healthySpec } from '../../installer/preflight/testing/healthy-rack.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
 
 const client = (isReady: boolean) => ({ readyz: async () => isReady }) as KubeClient;

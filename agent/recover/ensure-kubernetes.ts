@@ -1,8 +1,8 @@
 import { faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
-import { findReadyApiServers } from '../power/reboot/beside-vip.ts';
-import { manualRecovery } from './cases/by-hand.ts';
+import { findReadyApiServers } from '../power/reboot/bypass-vip.ts';
+import { manualRecovery } from './cases/manual-recovery.ts';
 
 /**
  * Prevents "nothing to recover" while the Kubernetes API is down. Each control plane is then queried at its own

@@ -5,9 +5,9 @@ import type { AddPolicy } from '../node/add/run-node-add.ts';
 import type { ReturnedMachine } from '../node/returned/find-returned.ts';
 import type { RebootPolicy } from '../power/reboot/run-reboot.ts';
 import type { ClusterFacts } from '../status/cluster-facts.ts';
-import type { BadAccess } from './looking/look-at-access.ts';
-import type { RecoveryPowerState } from './looking/look-at-switches.ts';
-import type { VipFacts } from './looking/look-at-vip.ts';
+import type { BadAccess } from './inspect/inspect-access.ts';
+import type { RecoveryPowerState } from './inspect/inspect-power-states.ts';
+import type { VipFacts } from './inspect/inspect-vip.ts';
 
 /** The state reported by the machines and Kubernetes, plus what the journal records. */
 export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernetes' | 'memory'> {

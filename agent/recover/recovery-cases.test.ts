@@ -13,7 +13,7 @@ import {
   noResponse,
   off,
   running,
-} from '../status/testing/well-cluster.ts';
+} from '../status/testing/healthy-cluster.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases, recoveryKinds } from './recovery-cases.ts';
 

@@ -1,6 +1,6 @@
 import { defineFault } from '../../core/fault.ts';
-import { accessExpired } from './cases/access-ended.ts';
-import { rackUnreachable } from './cases/by-hand.ts';
+import { accessExpired } from './cases/access-expired.ts';
+import { certificateRejected } from './cases/certificate-rejected.ts';
 import { clockWrong } from './cases/clock-wrong.ts';
 import { configLost, halfInstalled } from './cases/config-lost.ts';
 import { controlPlaneDead } from './cases/control-plane-dead.ts';
@@ -13,9 +13,9 @@ import { etcdLeft, rebootUnfinished } from './cases/etcd/etcd-left.ts';
 import { etcdMemberStuck } from './cases/etcd/etcd-member-stuck.ts';
 import { etcdSlow } from './cases/etcd/etcd-slow.ts';
 import { quorumLost, restoreUnfinished } from './cases/etcd/quorum-lost.ts';
-import { certificateRejected } from './cases/keys-refused.ts';
+import { rackUnreachable } from './cases/manual-recovery.ts';
 import { removedReturned } from './cases/removed-returned.ts';
-import { vipDoubled, vipLost } from './cases/shared-address.ts';
+import { vipDoubled, vipLost } from './cases/vip.ts';
 import { machineBack, workerAway, workerDead } from './cases/worker-dead.ts';
 import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from './recovery-case.ts';
 

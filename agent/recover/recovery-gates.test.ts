@@ -4,16 +4,16 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
-import { type InMemoryCommand, InMemoryRack } from '../../test/fakes/mortal/mortal-rack.ts';
-import { memberDeps } from '../etcd/member/member-site.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../test/fakes/cluster/in-memory-rack.ts';
+import { memberDeps } from '../etcd/member/member-deps.ts';
 import { stuckMemberPlan } from '../etcd/member/stuck-member-plan.ts';
 import { fenceBy } from '../node/remove-dead/fence.ts';
 import { vacateSlot } from '../node/replace/replace-machine.ts';
 import { rebootPlan } from '../power/reboot/run-reboot.ts';
-import { healthyCluster } from '../status/testing/well-cluster.ts';
+import { healthyCluster } from '../status/testing/healthy-cluster.ts';
 import { configLost } from './cases/config-lost.ts';
+import { restoreDeps } from './restore/restore-deps.ts';
 import { restorePlan } from './restore/restore-plan.ts';
-import { restoreDeps } from './restore/restore-site.ts';
 
 const offSwitch = { by: 'its switch', status: async () => 'off' } as unknown as MachinePower;
 

@@ -3,12 +3,12 @@ import type { Gate } from '../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { configRecorder } from '../../rack/memory/config-keeper.ts';
+import { configRecorder } from '../../rack/memory/config-recorder.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { readCaTrust, withCaTrust } from '../../talos/index.ts';
-import { readConfig } from '../status/drift/read-running.ts';
-import { verifyPhase } from './prove-phase.ts';
+import { readConfig } from '../status/drift/read-config.ts';
 import type { RotationPhase } from './rotation-phases.ts';
+import { verifyPhase } from './verify-phase.ts';
 
 /**
  * How many distinct Lease renewals prove that the new kubelet works: the existing one, one that the old kubelet may

@@ -1,4 +1,4 @@
-import type { CaRotation } from '../../rack/memory/sealed/ca-rotation.ts';
+import type { CaRotation } from '../../rack/memory/secrets/ca-rotation.ts';
 import type { CaTrust } from '../../talos/index.ts';
 
 export type Side = 'from' | 'to';

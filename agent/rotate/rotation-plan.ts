@@ -4,12 +4,12 @@ import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RotatableCa } from '../../talos/index.ts';
-import { backupStep } from '../etcd/backup/back-up-first.ts';
-import { backupDeps } from '../etcd/backup/backup-site.ts';
-import { peersReadyGate } from '../upgrade/kubernetes/others-gate.ts';
+import { backupDeps } from '../etcd/backup/backup-deps.ts';
+import { backupStep } from '../etcd/backup/backup-step.ts';
+import { peersReadyGate } from '../upgrade/kubernetes/peers-ready-gate.ts';
 import { allNodesGate } from './all-nodes-gate.ts';
 import { changeTrust } from './change-trust.ts';
-import { localCaSteps } from './key-steps.ts';
+import { localCaSteps } from './local-ca-steps.ts';
 import { oldPodsGate } from './old-pods-gate.ts';
 import { type RotationPhase, rotationPhases } from './rotation-phases.ts';
 

@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { noCluster } from '../../rack/access/cluster-access.ts';
-import { caNames, rotationUnfinished } from '../../rack/memory/sealed/ca-rotation.ts';
+import { caNames, rotationUnfinished } from '../../rack/memory/secrets/ca-rotation.ts';
 import type { Approval } from '../../rack/run/approve-plan.ts';
 import { installedMachines } from '../../rack/run/installed-machines.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
@@ -9,7 +9,7 @@ import { operate } from '../../rack/run/operate.ts';
 import { proposeSteps } from '../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RotatableCa } from '../../talos/index.ts';
-import { inspectMachines } from '../upgrade/talos/look-at-systems.ts';
+import { inspectMachines } from '../upgrade/talos/inspect-machines.ts';
 import { upgradeOrder } from '../upgrade/talos/upgrade-order.ts';
 import { rotationPlan } from './rotation-plan.ts';
 

@@ -6,16 +6,16 @@ import type { StatusLine } from '../../core/status-line.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { checkCertificates } from '../../rack/access/check-certificates.ts';
 import { clusterAccess } from '../../rack/access/cluster-access.ts';
-import { caNames, trustingBoth } from '../../rack/memory/sealed/ca-rotation.ts';
-import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
-import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
+import { caNames, trustingBoth } from '../../rack/memory/secrets/ca-rotation.ts';
+import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
+import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
 import { createAdminKubeconfig } from '../../talos/index.ts';
 import { type ClusterFacts, responseOf } from './cluster-facts.ts';
-import { evaluateStatus } from './judge-cluster.ts';
+import { evaluateStatus } from './evaluate-status.ts';
 import { type CommandPaths, nextCommands } from './next-commands.ts';
 import { readBackupFacts } from './read-backup-facts.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
-import { readJournalFacts } from './recall-facts.ts';
+import { readJournalFacts } from './read-journal-facts.ts';
 
 export interface StatusJob {
   readonly spec: RackSpec;

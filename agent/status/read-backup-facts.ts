@@ -1,7 +1,7 @@
 import type { Clock, Files, LargeFiles } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { backupDirectoryIn } from '../etcd/backup/backup-site.ts';
+import { backupDirectoryIn } from '../etcd/backup/backup-deps.ts';
 import { readLastDrill } from '../etcd/backup/drill/last-drill.ts';
 import { readLastFailure } from '../etcd/backup/drill/last-failure.ts';
 import { findNewestBackup } from '../etcd/backup/list-backups.ts';

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Replica, StorageReading } from '../../cluster/index.ts';
 import { seconds } from '../../core/values/millis.ts';
-import { DrbdReplicas } from '../../test/fakes/drbd-copies.ts';
-import { evaluateNodeDowntime, type StorageSample } from '../disruption/volumes/judge-going-down.ts';
+import { DrbdReplicas } from '../../test/fakes/drbd-replicas.ts';
+import { evaluateNodeDowntime, type StorageSample } from '../disruption/volumes/evaluate-node-downtime.ts';
 
 /** The events between two samples, which are five seconds apart. */
 const moment = fc.array(

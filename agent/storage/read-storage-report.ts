@@ -3,7 +3,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { fillRate } from './filling-pace.ts';
+import { fillRate } from './fill-rate.ts';
 import { type StorageLine, storageReport } from './storage-report.ts';
 
 export const noLinstor = defineFault<{ rack: string }>('agent/no-linstor', {

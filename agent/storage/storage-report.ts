@@ -1,6 +1,6 @@
 import type { Replica, StoragePool, StorageReading } from '../../cluster/index.ts';
-import { linstorNodeProblems, resourceFindings } from '../disruption/volumes/resource-troubles.ts';
-import { type LineGroup, sortLinesBySeverity } from './worst-first.ts';
+import { linstorNodeProblems, resourceFindings } from '../disruption/volumes/resource-problems.ts';
+import { type LineGroup, sortLinesBySeverity } from './sort-by-severity.ts';
 
 /** A node, a pool on one node, or one replica of a volume. */
 export interface StorageLine {

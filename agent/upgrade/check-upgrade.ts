@@ -6,7 +6,7 @@ import {
   type GateResult,
   groupGateResults,
   unreachableGateResult,
-} from '../../core/plan/survey-gates.ts';
+} from '../../core/plan/preview-gates.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
@@ -14,20 +14,20 @@ import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
 import { clusterLock } from '../../rack/access/cluster-lock.ts';
 import { ReadCache } from '../../rack/access/read-cache.ts';
-import { type FindMachine, machineFinder } from '../../rack/machines/choosing/find-machine.ts';
-import { inventoryPath } from '../../rack/machines/observing/inventory-path.ts';
-import { openInventory } from '../../rack/machines/observing/open-inventory.ts';
-import { readTalos } from '../../rack/machines/observing/read-talos.ts';
+import { inventoryPath } from '../../rack/machines/inventory/inventory-path.ts';
+import { openInventory } from '../../rack/machines/inventory/open-inventory.ts';
+import { readTalos } from '../../rack/machines/inventory/read-talos.ts';
+import { type FindMachine, machineFinder } from '../../rack/machines/matching/find-machine.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
-import type { ClusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
-import { noSecrets } from '../../rack/memory/sealed/secrets-faults.ts';
+import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
+import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
 import { readBootEntries } from '../../talos/index.ts';
-import { strictDisruptionPolicy } from '../disruption/gates/allowances.ts';
-import { apiAvailabilityGates } from '../disruption/gates/api-survives-gate.ts';
-import { type ShutdownGateDeps, type ShutdownState, shutdownGates } from '../disruption/gates/going-down-gates.ts';
-import { drainGates } from '../disruption/gates/workloads/emptying-gates.ts';
+import { apiAvailabilityGates } from '../disruption/gates/api-availability-gate.ts';
+import { strictDisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
+import { type ShutdownGateDeps, type ShutdownState, shutdownGates } from '../disruption/gates/shutdown-gates.ts';
+import { drainGates } from '../disruption/gates/workloads/drain-gates.ts';
 import { failedUpgradeGate } from './talos/steps/failed-upgrade-gate.ts';
-import { machineHealthyGate } from './talos/steps/machine-well-gate.ts';
+import { machineHealthyGate } from './talos/steps/machine-healthy-gate.ts';
 
 /** Must exceed the 25 s for which the DRBD gate polls. */
 const checkTimeout: Millis = minutes(1);

@@ -1,5 +1,5 @@
 import { minutes } from '../../core/values/millis.ts';
-import { strictDisruptionPolicy } from '../disruption/gates/allowances.ts';
+import { strictDisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
 import type { UpgradePace } from './rollout/upgrade-pace.ts';
 import type { ConfigPolicy, KubernetesPolicy, UpgradePolicy } from './upgrade-policy.ts';
 

@@ -1,4 +1,4 @@
-import type { DisruptionPolicy } from '../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
 import type { UpgradePace } from './rollout/upgrade-pace.ts';
 
 /** The operator's flags that the steps and gates of a Talos upgrade read. */

@@ -3,7 +3,7 @@ import tls from 'node:tls';
 import { parseArgs } from 'node:util';
 import { followTime } from '../../simulator/time/follow-time.ts';
 import { systemClock } from '../../simulator/time/system-clock.ts';
-import { withLogFaults } from '../adapters/files/try-file.ts';
+import { withLogFaults } from '../adapters/files/file-faults.ts';
 import { limitHeapGrowth } from '../adapters/host/limit-heap-growth.ts';
 import { nodeWorld } from '../node-world.ts';
 import { runCli } from '../run-cli.ts';

@@ -1,4 +1,4 @@
-import { runNodeCommand } from '../../node-agent/carry-out.ts';
+import { runNodeCommand } from '../../node-agent/run-node-command.ts';
 import { thisNode } from '../adapters/node/node-world.ts';
 
 /**

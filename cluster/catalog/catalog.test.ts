@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { allTemplateObjects } from '../../test/catalog/all-services.ts';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
-import { crdProblems } from '../../test/catalog/definition-problems.ts';
-import { allTemplateObjects } from '../../test/catalog/every-order.ts';
+import { crdProblems } from '../../test/catalog/crd-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { cozystackPackage } from '../cozystack/cozystack-package.ts';
 import { chartObjects } from '../delivery/chart-objects.ts';

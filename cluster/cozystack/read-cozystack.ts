@@ -1,4 +1,4 @@
-import type { LayerNode } from '../delivery/judge-platform.ts';
+import type { LayerNode } from '../delivery/evaluate-platform.ts';
 import { type ObjectStatus, objectStatusOf } from '../delivery/read-objects.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { digList, digText, type KubeObject } from '../kube/kube-object.ts';

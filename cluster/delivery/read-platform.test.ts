@@ -3,7 +3,7 @@ import { rackWith } from '../../test/catalog/rack-with.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { Readiness } from '../kube/readiness.ts';
-import { evaluatePlatform, formatLayerStatus } from './judge-platform.ts';
+import { evaluatePlatform, formatLayerStatus } from './evaluate-platform.ts';
 import { platformLayers } from './layers.ts';
 import { readPlatform } from './read-platform.ts';
 

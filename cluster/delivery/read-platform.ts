@@ -1,9 +1,9 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { readUnreadyFlux } from '../catalog/flux/read-stopped-flux.ts';
+import { readUnreadyFlux } from '../catalog/flux/read-unready-flux.ts';
 import { isCozystack } from '../cozystack/cozystack-package.ts';
 import { readCozystack } from '../cozystack/read-cozystack.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
-import { evaluatePlatform, type LayerState } from './judge-platform.ts';
+import { evaluatePlatform, type LayerState } from './evaluate-platform.ts';
 import { layersWithoutVolumes, platformLayers } from './layers.ts';
 import { readLayer } from './read-layer.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { crdProblems } from '../../test/catalog/definition-problems.ts';
+import { crdProblems } from '../../test/catalog/crd-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { ferretdbImages } from '../catalog/ferretdb/ferretdb-objects.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
-import { crdProblems } from '../../test/catalog/definition-problems.ts';
+import { crdProblems } from '../../test/catalog/crd-problems.ts';
 import { fluxObjects } from './flux-objects.ts';
 
 const oci: FluxSource = {

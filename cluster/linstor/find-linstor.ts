@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { defineFault } from '../../core/fault.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
-import type { LinstorRequest } from './linstor-orders.ts';
+import type { LinstorRequest } from './linstor-requests.ts';
 import { requiresTls, throughController } from './tls/through-controller.ts';
 
 /** The REST API of the LINSTOR controller, reached through the Kubernetes API. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { RecordedLinstor } from '../../test/fakes/recorded-linstor.ts';
 import { sendToLinstor } from './find-linstor.ts';
-import { linstorRequests } from './linstor-orders.ts';
+import { linstorRequests } from './linstor-requests.ts';
 import { readNodeDisks } from './node-disks.ts';
 
 const pool = linstorRequests.makePool('n1', { name: 'data', kind: 'lvm-thin' }, ['/dev/vdb']);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { findLinstor } from './find-linstor.ts';
-import { nodesResponse, poolsResponse } from './linstor-answers.ts';
+import { nodesResponse, poolsResponse } from './linstor-responses.ts';
 import { type StorageReading, storageReading } from './storage-reading.ts';
 
 /** A disk that the node's satellite reports as empty. */

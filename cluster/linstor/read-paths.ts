@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { KubeClient } from '../kube/kube-client.ts';
 import { findLinstor } from './find-linstor.ts';
-import { replication } from './linstor-orders.ts';
+import { replication } from './linstor-requests.ts';
 
 export interface ReplicationPaths {
   /** Replication addresses by node name. */

@@ -1,6 +1,6 @@
 import type { KubeClient } from '../kube/kube-client.ts';
 import { findLinstor } from './find-linstor.ts';
-import { nodesResponse, poolsResponse, resourcesResponse } from './linstor-answers.ts';
+import { nodesResponse, poolsResponse, resourcesResponse } from './linstor-responses.ts';
 import { type StorageReading, storageReading } from './storage-reading.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { Replica } from '../../core/storage/replica.ts';
-import type { LayerResponse, nodesResponse, poolsResponse, resourcesResponse } from './linstor-answers.ts';
+import type { LayerResponse, nodesResponse, poolsResponse, resourcesResponse } from './linstor-responses.ts';
 
 export interface StorageNode {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { allServiceObjects, allTemplateObjects } from '../../test/catalog/all-services.ts';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
-import { crdProblems } from '../../test/catalog/definition-problems.ts';
-import { allServiceObjects, allTemplateObjects } from '../../test/catalog/every-order.ts';
+import { crdProblems } from '../../test/catalog/crd-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, digText, type KubeObject } from '../kube/kube-object.ts';

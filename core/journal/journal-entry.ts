@@ -72,7 +72,7 @@ export type JournalRecord =
       readonly replaces: { readonly entries: number; readonly hash: string };
       readonly kept: readonly JournalEntry[];
     }
-  /** A control request from another terminal; see rack/control/orders.ts. */
+  /** A control request from another terminal; see rack/control/control-requests.ts. */
   | {
       readonly type: 'order.given';
       readonly order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { StepHistory } from '../plan/step.ts';
 import type { Clock, Files } from '../ports.ts';
 import { compactEntries } from './compact-journal.ts';
-import { readJournalText, writeEndMarker } from './journal-end.ts';
+import { readJournalText, writeEndMarker } from './end-marker.ts';
 import { firstHash, hashEntry, type JournalEntry, type JournalRecord } from './journal-entry.ts';
 import { journalBroken, writerSuperseded } from './journal-faults.ts';
 import { readJournal } from './read-journal.ts';

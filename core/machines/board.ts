@@ -1,8 +1,8 @@
 import { type Dated, later } from '../values/dated.ts';
 import type { MacAddress } from '../values/mac-address.ts';
 import { canonicalUuid, isIdentifyingUuid } from '../values/smbios-uuid.ts';
-import { mergeResponders, type Responders } from './answer.ts';
 import type { BootSighting, TalosObservation } from './machine.ts';
+import { mergeResponders, type Responders } from './responders.ts';
 
 /** When a MAC address was first and last seen on a board. */
 export interface MacSighting {

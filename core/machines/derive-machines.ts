@@ -1,6 +1,5 @@
 import { later } from '../values/dated.ts';
 import type { MacAddress } from '../values/mac-address.ts';
-import { liveResponders, mergeResponders, type Responder, type Responders, rivalsIn } from './answer.ts';
 import {
   type Board,
   boardKeyOf,
@@ -11,6 +10,7 @@ import {
   mergeSightings,
 } from './board.ts';
 import { identityMacs, type MacConflict, type Machine, type MachineId, machineIdOf } from './machine.ts';
+import { liveResponders, mergeResponders, type Responder, type Responders, rivalsIn } from './responders.ts';
 
 /**
  * A possible machine: a board that has a UUID, was inspected or stands alone, plus the UUID-less facts about its NICs.

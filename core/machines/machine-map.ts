@@ -1,7 +1,7 @@
-import { getByKey } from '../values/text-index.ts';
+import { getByKey } from '../values/string-map.ts';
 import { valuesOf } from '../values/vector.ts';
 import type { Machine, MachineId } from './machine.ts';
-import { machinesAt, type RackStore } from './rack-book.ts';
+import { machinesAt, type RackStore } from './rack-store.ts';
 
 /** A map view of the machines in a `RackStore`, keyed by id, without copying. */
 export class MachineMap implements ReadonlyMap<MachineId, Machine> {

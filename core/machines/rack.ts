@@ -1,6 +1,5 @@
 import type { MacAddress } from '../values/mac-address.ts';
-import { getByKey } from '../values/text-index.ts';
-import { markUnreachable, respondersOf } from './answer.ts';
+import { getByKey } from '../values/string-map.ts';
 import { type Board, boardKeyOf } from './board.ts';
 import { type BootSighting, identityMacs, type Machine, type MachineId, type TalosObservation } from './machine.ts';
 import { MachineMap } from './machine-map.ts';
@@ -16,7 +15,8 @@ import {
   rederiveMachines,
   removeBoards,
   replaceBoard,
-} from './rack-book.ts';
+} from './rack-store.ts';
+import { markUnreachable, respondersOf } from './responders.ts';
 
 /**
  * An observation. Facts are the only link between the boot loop and the plan loop. `at` is in epoch milliseconds and

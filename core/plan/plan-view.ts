@@ -1,5 +1,5 @@
 import type { CheckResult } from './check-result.ts';
-import type { GateResult } from './survey-gates.ts';
+import type { GateResult } from './preview-gates.ts';
 
 /** A plan as plain data, as it is shown and approved before anything is written. */
 export interface PlanView {

@@ -1,8 +1,8 @@
 import { type Fault, faultFrom, viewOf } from '../fault.ts';
+import { createConcurrencySlots } from './concurrency-slots.ts';
 import { planImpossible } from './plan-faults.ts';
 import { namesOf, runStep, type StepRun } from './run-step.ts';
 import type { Plan, Step } from './step.ts';
-import { createConcurrencySlots } from './take-turns.ts';
 
 export interface PlanRun extends Omit<StepRun, 'turns'> {
   readonly plan: Plan;

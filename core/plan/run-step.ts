@@ -3,10 +3,10 @@ import { faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Clock } from '../ports.ts';
 import type { Millis } from '../values/millis.ts';
+import type { ConcurrencySlots } from './concurrency-slots.ts';
 import { evaluateGates, type GateVerdict } from './gate.ts';
 import { onceUncertain, stepTimeout } from './plan-faults.ts';
 import type { Step, StepHistory, Verdict } from './step.ts';
-import type { ConcurrencySlots } from './take-turns.ts';
 
 export interface StepRun {
   readonly journal: Journal;

@@ -1,15 +1,15 @@
 import { checkOverlaps, checkPorts, checkSubnet, checkUniqueness } from './checks/check-addresses.ts';
 import { checkBoot } from './checks/check-boot.ts';
-import { checkBootMethod } from './checks/check-boot-way.ts';
+import { checkBootMethod } from './checks/check-boot-method.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
 import { checkPower } from './checks/check-power.ts';
 import { checkPools, checkStorageSettings } from './checks/check-storage.ts';
 import { checkVersions } from './checks/check-versions.ts';
-import type { ReportIssue } from './checks/refuse.ts';
+import type { ReportIssue } from './checks/report-issue.ts';
 import { rackShape } from './rack-spec.ts';
 import { resolveClasses } from './resolve-classes.ts';
 
-export { renderPath } from './checks/refuse.ts';
+export { renderPath } from './checks/report-issue.ts';
 
 const checks = [
   checkVersions,

@@ -9,9 +9,9 @@ import { type FailureDomain, type MachineEntry, machineClass, machineEntry, type
 import type { MachineNetwork } from './keys/machine-network.ts';
 import { platformSettings } from './keys/platform.ts';
 import { registries } from './keys/registries.ts';
+import { dnsLabel, imageReference, ipv4, subnet } from './keys/scalars.ts';
 import { storageSettings } from './keys/storage.ts';
 import { talosSettings } from './keys/talos-settings.ts';
-import { dnsLabel, imageReference, ipv4, subnet } from './keys/text-forms.ts';
 import type { PoolSpec } from './pools-of.ts';
 
 export { minorOf, supportedTalosMinors } from './supported-versions.ts';

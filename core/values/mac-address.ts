@@ -1,4 +1,4 @@
-import { formatHex } from './hex-text.ts';
+import { formatHex } from './format-hex.ts';
 
 /** A MAC address in lower case with colons: `52:54:00:98:00:01`. */
 export type MacAddress = string & { readonly __brand: 'MacAddress' };

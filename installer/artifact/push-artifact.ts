@@ -1,7 +1,7 @@
 import { digList, digText } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { OpenHttp } from '../../core/ports.ts';
-import { anyManifest } from '../checks/probes/probe-image.ts';
+import { anyManifest } from '../preflight/probes/probe-image.ts';
 import { connectRegistry, type RegistryRequest, type RegistryTarget, registryRefused } from './connect-registry.ts';
 import { digestOf, type OciArtifact } from './encode-artifact.ts';
 

@@ -3,7 +3,7 @@ import { load } from 'js-yaml';
 import { type Artifact, chartMediaType, digList, digText } from '../../cluster/index.ts';
 import type { FetchHttp, OpenHttp } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { anyManifest, probeImage } from '../checks/probes/probe-image.ts';
+import { anyManifest, probeImage } from '../preflight/probes/probe-image.ts';
 import { basicAuthHeader, connectRegistry, type RegistryTarget } from './connect-registry.ts';
 import { digestOf } from './encode-artifact.ts';
 

@@ -2,7 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import { type Gate, pass, stop } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
+import { resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
 import { foundOn } from '../../rack/run/approve-plan.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 

@@ -3,7 +3,7 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
 import { evaluateGates } from '../../core/plan/gate.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { healthySpec, now, observationOf, rackOf } from '../checks/testing/healthy-rack.ts';
+import { healthySpec, now, observationOf, rackOf } from '../preflight/testing/healthy-rack.ts';
 import { installGates } from './install-gates.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 

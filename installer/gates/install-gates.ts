@@ -3,9 +3,9 @@ import type { Gate } from '../../core/plan/gate.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { certificateGate } from './certificate-gate.ts';
-import { preflightGate } from './checks-gate.ts';
 import { diskContentGate } from './disk-content-gate.ts';
 import type { PlannedFacts } from './planned-facts.ts';
+import { preflightGate } from './preflight-gate.ts';
 
 /** The gates that must pass before a machine's disk is written, cheapest first. */
 export const installGates = (

@@ -1,5 +1,5 @@
 import type { CheckResult } from '../../core/plan/check-result.ts';
-import type { Override } from '../checks/override.ts';
+import type { Override } from '../preflight/override.ts';
 
 /** The facts at planning time, which the operator has approved. Gates compare them with the current state. */
 export interface PlannedFacts {

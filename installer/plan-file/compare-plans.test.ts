@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { StepHistory } from '../../core/plan/step.ts';
-import { decodeMachineHistory } from '../../rack/memory/machine-past.ts';
+import { decodeMachineHistory } from '../../rack/memory/machine-history.ts';
 import { type DisksToWrite, disksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
-import { healthySpec, mac, observationOf, rackOf } from '../checks/testing/healthy-rack.ts';
+import { healthySpec, mac, observationOf, rackOf } from '../preflight/testing/healthy-rack.ts';
 import { comparePlans } from './compare-plans.ts';
 import { factsOf } from './plan-facts.ts';
 import type { PlanFile } from './plan-file.ts';

@@ -2,9 +2,9 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { PlannedChange } from '../../core/plan/plan-view.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { resolveLinks } from '../../rack/machines/choosing/choose-link.ts';
-import { resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
-import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
+import { resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
+import { resolveLinks } from '../../rack/machines/matching/resolve-links.ts';
+import { resolveMachine } from '../../rack/machines/matching/resolve-machines.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import {
   connectTalos,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { PlannedMachine } from '../../core/plan/plan-view.ts';
-import { disk, healthySpec, mac, observationOf, rackOf } from '../checks/testing/healthy-rack.ts';
+import { disk, healthySpec, mac, observationOf, rackOf } from '../preflight/testing/healthy-rack.ts';
 import { changedFacts, factsOf, writesIn } from './plan-facts.ts';
 
 const facts = (more: Partial<TalosObservation> = {}) =>

@@ -1,8 +1,8 @@
 import type { Rack } from '../../core/machines/rack.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
-import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
+import { resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
+import { resolveMachine } from '../../rack/machines/matching/resolve-machines.ts';
 import { foundOn } from '../../rack/run/approve-plan.ts';
 
 /** The facts that a plan depends on, by machine and fact name. A change in any of them invalidates the plan. */

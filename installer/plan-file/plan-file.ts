@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { sha256Hex } from '../../core/journal/journal.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import type { Override } from '../checks/override.ts';
+import type { Override } from '../preflight/override.ts';
 import type { PlanFacts } from './plan-facts.ts';
 import { planEdited, planUnreadable, planVersionUnknown } from './plan-file-faults.ts';
 

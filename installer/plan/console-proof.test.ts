@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { FollowConsole, MachinePower } from '../../pxe/index.ts';
-import { withFingerprints } from '../../rack/file/give-fingerprints.ts';
 import type { RackFile } from '../../rack/file/parse-rack-file.ts';
+import { withFingerprints } from '../../rack/file/with-fingerprints.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import { rackConsoles } from '../../rack/power/rack-consoles.ts';
 import { readConsoles } from '../../rack/power/read-consoles.ts';
 import { viewProofs } from '../../rack/run/approved-certificates.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { checkMachine } from '../checks/run-checks.ts';
-import { healthySpec, now, observationOf, rackOf, rackSubject } from '../checks/testing/healthy-rack.ts';
+import { checkMachine } from '../preflight/run-checks.ts';
+import { healthySpec, now, observationOf, rackOf, rackSubject } from '../preflight/testing/healthy-rack.ts';
 
 const own = 'jDupenwv4TYNRBnEEFRzV99rO9+HI1m++gS2nGL282E=';
 const another = 'R//TA3ksD+NetoBaa1r4/RuipwrpUS/qcgloAV9bdG4=';

@@ -3,17 +3,17 @@ import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type UseKube } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
-import type { RecordConfig } from '../../rack/memory/config-keeper.ts';
-import { installStepId } from '../../rack/memory/machine-past.ts';
+import type { RecordConfig } from '../../rack/memory/config-recorder.ts';
+import { installStepId } from '../../rack/memory/machine-history.ts';
 import type { TalosClient } from '../../talos/index.ts';
 import { type HandOffOptions, handOffPlan } from '../hand-off/hand-off-plan.ts';
 import { type BootstrapEtcd, bootstrapEtcd, joinEtcd } from '../steps/bootstrap-etcd.ts';
 import { checkEtcd } from '../steps/check-etcd.ts';
 import { checkApi, checkNodes, checkSystemPods } from '../steps/check-kubernetes.ts';
 import { checkMachineHealth, type ReadVitals } from '../steps/check-machine-health.ts';
+import { fixKnownIssues } from '../steps/fix-known-issues.ts';
+import { type GenerateSecretsDeps, generateSecrets } from '../steps/generate-secrets.ts';
 import { type InstallMachine, installMachine } from '../steps/install-machine.ts';
-import { type GenerateSecretsDeps, generateSecrets } from '../steps/keep-secrets.ts';
-import { fixKnownIssues } from '../steps/mend-settings.ts';
 import { type WriteAccessFile, writeAccessFile } from '../steps/write-access-file.ts';
 
 /** The clients and files that install steps use. Each step receives only the part that it needs. */

@@ -4,7 +4,7 @@ import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { healthySpec } from '../checks/testing/healthy-rack.ts';
+import { healthySpec } from '../preflight/testing/healthy-rack.ts';
 import { ensureNoneJoins } from './refuse-install.ts';
 
 /** Runs the full-install guard on a rack in which these steps are done. */

@@ -1,6 +1,6 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
-import { resolveMachine } from '../../rack/machines/choosing/resolve-machines.ts';
+import { resolveMachine } from '../../rack/machines/matching/resolve-machines.ts';
 import { describeRemoval } from '../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 

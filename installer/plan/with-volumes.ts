@@ -2,7 +2,7 @@ import { platformLayers } from '../../cluster/index.ts';
 import type { RackJob } from '../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { installPlatform } from '../steps/install-platform.ts';
-import { handOffOutcome, waitsForPools } from './whole-install.ts';
+import { handOffOutcome, waitsForPools } from './full-install.ts';
 
 /**
  * Extends an install to the whole platform. Once LINSTOR runs, `pools` runs with its own plan and prompt, and then the

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type EtcdView } from '../../rack/access/ask-etcd.ts';
+import { type EtcdView } from '../../rack/access/etcd-state.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
 import { bootstrapEtcd, joinEtcd } from './bootstrap-etcd.ts';
 

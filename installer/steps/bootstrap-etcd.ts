@@ -1,7 +1,7 @@
 import { blocked, defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
-import type { EtcdView } from '../../rack/access/ask-etcd.ts';
+import type { EtcdView } from '../../rack/access/etcd-state.ts';
 import { bootstrapMachineGone, etcdElsewhere } from './installer-faults.ts';
 
 export interface BootstrapEtcd {

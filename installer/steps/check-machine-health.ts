@@ -1,9 +1,9 @@
 import { blocked, done, type Step } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
-import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
+import type { FindMachine } from '../../rack/machines/matching/find-machine.ts';
 import type { TalosNodeHealth } from '../../talos/index.ts';
-import { machineProblems, unmetTalosConditions } from './judge-vitals.ts';
+import { machineProblems, unmetTalosConditions } from './machine-problems.ts';
 
 /** Reads a machine's services, static pods and diagnostics at its own address. */
 export type ReadVitals = (entry: MachineSpec, signal: AbortSignal) => Promise<TalosNodeHealth>;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
-import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../../rack/machines/matching/resolve-disk.ts';
 import type { TalosClient } from '../../talos/index.ts';
 import { fakeSecrets } from '../../talos/testing/fake-secrets.ts';
-import { healthySpec, observationOf } from '../checks/testing/healthy-rack.ts';
+import { healthySpec, observationOf } from '../preflight/testing/healthy-rack.ts';
 import { type ConfigureMachine, configureMachine } from './configure-machine.ts';
 
 const disk = (name: string, serial: string): Disk => ({

@@ -1,8 +1,8 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { resolveLinks } from '../../rack/machines/choosing/choose-link.ts';
-import { type DiskId, resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
+import { type DiskId, resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
+import { resolveLinks } from '../../rack/machines/matching/resolve-links.ts';
 import {
   contractOf,
   renderMachineConfig,

@@ -6,11 +6,11 @@ import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { seconds } from '../../core/values/millis.ts';
-import type { DiskId } from '../../rack/machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../../rack/machines/matching/resolve-disk.ts';
 import { ActivityLog } from '../../talos/index.ts';
 import { talosUnreachable } from '../../talos/wire/talos-faults.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { machineChecksFailed } from '../checks/check-faults.ts';
+import { machineChecksFailed } from '../preflight/check-faults.ts';
 import { installMachine } from './install-machine.ts';
 
 const entry: MachineSpec = {

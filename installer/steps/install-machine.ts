@@ -5,10 +5,10 @@ import { blocked, defineStep, done, type Step, type StepHistory, todo, type Verd
 import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
-import type { FindMachine } from '../../rack/machines/choosing/find-machine.ts';
-import { type DiskId, idOf, resolveDisk } from '../../rack/machines/choosing/resolve-disk.ts';
 import { leftoverInstall, powerCycleRequired } from '../../rack/machines/machine-faults.ts';
-import { decodeMachineHistory, encodeMachineSnapshot, installStepId } from '../../rack/memory/machine-past.ts';
+import type { FindMachine } from '../../rack/machines/matching/find-machine.ts';
+import { type DiskId, idOf, resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
+import { decodeMachineHistory, encodeMachineSnapshot, installStepId } from '../../rack/memory/machine-history.ts';
 import { compareSchematic, renderBootActivity } from '../../talos/index.ts';
 import type { InstallProgress } from './install-progress.ts';
 import {

@@ -2,7 +2,7 @@ import { type Layer, readLayer } from '../../cluster/index.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
-import { recreateStorageClasses } from '../hand-off/with-fitting-classes.ts';
+import { recreateStorageClasses } from '../hand-off/recreate-storage-classes.ts';
 import { applyObjects } from './apply-objects.ts';
 
 export interface InstallPlatform {

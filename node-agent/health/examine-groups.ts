@@ -1,5 +1,5 @@
 import { seconds } from '../../core/values/millis.ts';
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import { zpool } from '../pools/pool-commands.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drbdResourceProblems } from '../../agent/disruption/volumes/resource-troubles.ts';
+import { drbdResourceProblems } from '../../agent/disruption/volumes/resource-problems.ts';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
 import { nodeAnswer, RecordedNode } from '../../test/recorded/recorded-node.ts';
 import { parseDrbdEvents } from '../reading/parse-drbd-events.ts';

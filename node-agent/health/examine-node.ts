@@ -1,6 +1,6 @@
 import type { Replica } from '../../core/storage/replica.ts';
 import { seconds } from '../../core/values/millis.ts';
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import type { LogicalVolume } from '../reading/parse-lvm.ts';
 import { readNode } from '../reading/read-node.ts';
 import { examineGroups, type GroupHealth } from './examine-groups.ts';

@@ -1,11 +1,11 @@
 import type { DiskName, NodePool, PoolResponse } from '../../core/node-agent/protocol.ts';
-import { findDisks } from '../emptying/find-disks.ts';
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import { readNode } from '../reading/read-node.ts';
-import { compareZpool } from '../zpools/arrange-zpool.ts';
-import { compareVolumeGroup, poolDiskOf } from './judge-arrangement.ts';
+import { findDisks } from '../wipe/find-disks.ts';
+import { compareZpool } from '../zpools/update-zpool.ts';
+import { checkDisksEmpty } from './check-disks-empty.ts';
+import { compareVolumeGroup, poolDiskOf } from './compare-volume-group.ts';
 import { readLayout } from './read-layout.ts';
-import { checkDisksEmpty } from './why-not-empty.ts';
 
 /** Compares the disks of a pool with the desired ones. Read-only. Fault `node/unread`. */
 export async function comparePool(host: NodeHost, pool: NodePool, names: readonly DiskName[]): Promise<PoolResponse> {

@@ -1,8 +1,8 @@
 import type { NodePool } from '../../core/node-agent/protocol.ts';
 import { vdevsOf } from '../../core/storage/vdevs.ts';
-import type { Command } from '../emptying/judge-emptying.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
+import type { Command } from '../wipe/plan-wipe.ts';
 
 /** Wraps a command to run in the mount namespace of another process. */
 export const inMountNamespaceOf = (process: number, command: readonly string[]): Command => [

@@ -1,5 +1,5 @@
 import type { NodePool } from '../../core/node-agent/protocol.ts';
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import { lvmConfig } from '../reading/parse-lvm.ts';
 import { type NodeReading, readOutput } from '../reading/read-node.ts';
 import { runZpool } from '../zpools/read-zpool.ts';

@@ -1,4 +1,4 @@
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import type { BlockDevice } from './block-device.ts';
 
 /** The sysfs files that hold each identifier, for SCSI and SATA, NVMe and virtio disks. */

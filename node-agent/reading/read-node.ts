@@ -1,7 +1,7 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Replica } from '../../core/storage/replica.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import { type BlockDevice, deviceStack } from './block-device.ts';
 import { identifyDisk } from './identify-disk.ts';
 import { lastUseProbes } from './last-use.ts';

@@ -1,4 +1,4 @@
-import type { NodeHost } from '../node-world.ts';
+import type { NodeHost } from '../node-host.ts';
 import { zpool } from '../pools/pool-commands.ts';
 import { readOutput } from '../reading/read-node.ts';
 

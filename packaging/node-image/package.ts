@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildRootfs, entrypoint } from './make-root.ts';
+import { buildRootfs, entrypoint } from './build-rootfs.ts';
 import { writeImage } from './write-image.ts';
 
 /** `npm run package` writes the node agent image for this host's architecture to dist/node-agent. */

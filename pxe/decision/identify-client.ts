@@ -1,4 +1,4 @@
-import { formatHex } from '../../core/values/hex-text.ts';
+import { formatHex } from '../../core/values/format-hex.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import { dhcpOption } from '../dhcp/dhcp-option.ts';
 import { bootRequest, type DhcpPacket, macOf } from '../dhcp/dhcp-packet.ts';

@@ -10,10 +10,10 @@ import { encodedOption, optionValue } from '../dhcp/option-table.ts';
 import { relayOptionOf } from '../dhcp/relay-option-of.ts';
 import { type BootFields, frameReply } from '../serving/frame-reply.ts';
 import type { Lease } from './lease.ts';
-import { LeaseTable } from './lease-book.ts';
 import { type LeaseNetwork, networkOfRequest } from './lease-network.ts';
 import { leaseOptions } from './lease-options.ts';
 import type { LeaseStore } from './lease-store.ts';
+import { LeaseTable } from './lease-table.ts';
 import type { ProbeConflict } from './probe-lease-conflict.ts';
 
 /** How long an offered address is held for the client. */

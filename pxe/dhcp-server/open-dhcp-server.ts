@@ -2,7 +2,7 @@ import type { Emit } from '../../core/event.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Clock, Files, Network, Random } from '../../core/ports.ts';
 import { findDhcpServers } from '../doctor/find-dhcp-servers.ts';
-import { defaultRateLimits, limitDropEvents } from '../limits/flood-limits.ts';
+import { defaultRateLimits, limitDropEvents } from '../limits/rate-limits.ts';
 import { DhcpServer, type ExpectedClients } from './dhcp-server.ts';
 import { type LeaseNetworkOptions, leaseNetwork } from './lease-network.ts';
 import { LeaseStore } from './lease-store.ts';

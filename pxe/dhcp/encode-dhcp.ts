@@ -2,7 +2,7 @@ import { dhcpOption } from './dhcp-option.ts';
 import type { DhcpOptions } from './dhcp-options.ts';
 import { type DhcpPacket, headerSizeBytes, magicCookie } from './dhcp-packet.ts';
 import { writeIpv4 } from './ipv4-bytes.ts';
-import { type OverloadedOptions, overloadOptions } from './share-out-options.ts';
+import { type OverloadedOptions, overloadOptions } from './overload-options.ts';
 
 /** The smallest message that BOOTP relays and ROMs are known to accept (RFC 951: 300 bytes). */
 const minimumSizeBytes = 300;

@@ -1,7 +1,7 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { noAddress } from '../dhcp/dhcp-packet.ts';
 import { optionValue } from '../dhcp/option-table.ts';
-import { type ProbeDhcpOptions, probeDhcpServers } from './ask-servers.ts';
+import { type ProbeDhcpOptions, probeDhcpServers } from './probe-dhcp.ts';
 
 /** dnsmasq probes an address for three seconds before it offers it. */
 const offerTimeout: Millis = seconds(5);

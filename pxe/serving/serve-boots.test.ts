@@ -5,7 +5,7 @@ import { peImage } from '../assets/pe.fixture.ts';
 import type { BootIntent } from '../decision/decide-boot.ts';
 import { ascii, packetOf, withOptions } from '../decision/request.fixture.ts';
 import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
-import { composeDiscover, discoverRandomBytes, probeClients } from '../doctor/asker.ts';
+import { composeDiscover, discoverRandomBytes, probeClients } from '../doctor/probe-client.ts';
 import { FakeClock, FakeFiles, FakeNetwork, settle } from '../fake-world.fixture.ts';
 import { ConfigUrls } from '../http/config-urls.ts';
 import { ovmfHttpDiscover, ovmfPxeDiscover, ovmfPxeRequest } from '../ovmf-requests.fixture.ts';

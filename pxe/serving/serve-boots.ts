@@ -4,8 +4,8 @@ import type { Clock, Files, HttpRequest, Listener, Network } from '../../core/po
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { checkInterface } from '../check-interface.ts';
 import { type BootFile, bootFilesNamed, type CommandLines, type Transport, type Ukis } from '../decision/boot-file.ts';
-import { BootTracker } from '../decision/boot-register.ts';
-import { type BootFileStore, type Loaders, openBootFileStore } from '../decision/boot-shelf.ts';
+import { type BootFileStore, type Loaders, openBootFileStore } from '../decision/boot-file-store.ts';
+import { BootTracker } from '../decision/boot-tracker.ts';
 import type { BootIntent } from '../decision/decide-boot.ts';
 import type { BootClient } from '../decision/identify-client.ts';
 import type { ConfigUrls } from '../http/config-urls.ts';
@@ -17,11 +17,11 @@ import {
   limitDropEvents,
   limitMachineEvents,
   type RateLimits,
-} from '../limits/flood-limits.ts';
+} from '../limits/rate-limits.ts';
 import { maxBlockSizeFor } from '../tftp/negotiate-options.ts';
 import { serveTftp, type TransferLimits } from '../tftp/serve-tftp.ts';
-import { handleHttp } from './answer-http.ts';
 import { dhcpSockets } from './dhcp-sockets.ts';
+import { handleHttp } from './handle-http.ts';
 import { type DhcpMode, serveDhcp } from './serve-dhcp.ts';
 
 /** On a real network: 67, 4011, 69 and any HTTP port. 0 picks a free port. */

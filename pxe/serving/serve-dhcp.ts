@@ -1,7 +1,7 @@
 import type { Endpoint, Network, UdpSocket } from '../../core/ports.ts';
 import type { DhcpService } from '../decision/identify-client.ts';
 import type { DhcpServer } from '../dhcp-server/dhcp-server.ts';
-import { type DhcpHandlerOptions, handleFullDhcp, handleProxyDhcp, type Reply } from './answer-dhcp.ts';
+import { type DhcpHandlerOptions, handleFullDhcp, handleProxyDhcp, type Reply } from './handle-dhcp.ts';
 
 /**
  * - `proxy`: another server assigns addresses; Rackwright offers boot files.

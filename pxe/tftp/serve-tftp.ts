@@ -2,7 +2,7 @@ import type { Emit } from '../../core/event.ts';
 import { faultFrom } from '../../core/fault.ts';
 import type { Clock, Endpoint, Files, Network, ReadableFile, UdpSocket } from '../../core/ports.ts';
 import { millis } from '../../core/values/millis.ts';
-import { DeadlineTimer } from './deadline-watch.ts';
+import { DeadlineTimer } from './deadline-timer.ts';
 import { decodeTftp } from './decode-tftp.ts';
 import { encodeTftp } from './encode-tftp.ts';
 import { parseFileName } from './parse-file-name.ts';

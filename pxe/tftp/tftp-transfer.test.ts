@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { millis, seconds } from '../../core/values/millis.ts';
 import { FakeClock, FakeFiles, settle } from '../fake-world.fixture.ts';
-import { DeadlineTimer } from './deadline-watch.ts';
+import { DeadlineTimer } from './deadline-timer.ts';
 import { decodeTftp } from './decode-tftp.ts';
 import type { TftpPacket } from './tftp-packet.ts';
 import { createSendBuffer, TftpTransfer, type TransferResult } from './tftp-transfer.ts';

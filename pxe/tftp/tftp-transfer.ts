@@ -1,7 +1,7 @@
 import type { Clock, ReadableFile } from '../../core/ports.ts';
 import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 import { BlockReader } from './block-reader.ts';
-import type { DeadlineTimer } from './deadline-watch.ts';
+import type { DeadlineTimer } from './deadline-timer.ts';
 import { encodeTftp } from './encode-tftp.ts';
 import { negotiateOptions, type TransferParameters } from './negotiate-options.ts';
 import { RoundTripTimer } from './round-trip-timer.ts';

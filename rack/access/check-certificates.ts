@@ -11,7 +11,7 @@ import {
   type Talosconfig,
   unreadableCertificates,
 } from '../../talos/index.ts';
-import type { ClusterSecrets } from '../memory/sealed/cluster-secrets.ts';
+import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
 
 export interface CertificateFinding extends ListedCertificate {

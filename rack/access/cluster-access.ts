@@ -3,7 +3,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { connectTalos, type TalosClient } from '../../talos/index.ts';
-import type { ClusterSecrets } from '../memory/sealed/cluster-secrets.ts';
+import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
 import { type EtcdCluster, queryEtcdCluster } from './etcd-cluster.ts';
 

@@ -2,8 +2,8 @@ import { digText, type KubeClient } from '../../cluster/index.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import type { InspectAddress } from '../machines/choosing/find-machine.ts';
-import { limitConcurrency } from '../machines/few-at-once.ts';
+import { limitConcurrency } from '../machines/limit-concurrency.ts';
+import type { InspectAddress } from '../machines/matching/find-machine.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 
 /** Cache lifetime for Service responses. Callers that poll must see changes: LINSTOR is polled every five seconds. */

@@ -1,7 +1,7 @@
 import { defineFault, type Fault, faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { queryAny } from './ask-any.ts';
 import type { ClusterAccess } from './cluster-access.ts';
+import { queryAny } from './query-any.ts';
 
 const etcdUnreachable = defineFault<{ asked: string }>('agent/etcd-out-of-reach', {
   kind: 'operator',

@@ -2,9 +2,9 @@ import type { Machine } from '../../core/machines/machine.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { BootIntent } from '../../pxe/index.ts';
-import { canBeSelectedByClass, matchClass } from '../file/classes/class-of-machine.ts';
-import { entriesOf, reasonToHold } from '../machines/choosing/resolve-machines.ts';
+import { canBeSelectedByClass, matchClass } from '../file/classes/match-class.ts';
 import { describeConflict } from '../machines/describe-conflict.ts';
+import { entriesOf, reasonToHold } from '../machines/matching/resolve-machines.ts';
 
 /**
  * Determines what a machine should boot. Denies by default: a machine that matches no rack file entry, or several, is

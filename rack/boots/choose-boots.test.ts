@@ -8,7 +8,7 @@ import { minutes } from '../../core/values/millis.ts';
 import { exampleSpec } from '../../talos/testing/example-request.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import { installStepId } from '../memory/machine-past.ts';
+import { installStepId } from '../memory/machine-history.ts';
 import { chooseBoots } from './choose-boots.ts';
 
 const spec = exampleSpec();

@@ -6,8 +6,8 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseIpv4 } from '../../core/values/ipv4.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { type DhcpMode, openDhcpServer } from '../../pxe/index.ts';
-import { matchesEntry, reasonToHold } from '../machines/choosing/resolve-machines.ts';
-import { excludedAddresses } from './withheld-addresses.ts';
+import { matchesEntry, reasonToHold } from '../machines/matching/resolve-machines.ts';
+import { excludedAddresses } from './excluded-addresses.ts';
 
 export interface OpenDhcpOptions {
   readonly spec: RackSpec;

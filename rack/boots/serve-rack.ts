@@ -8,12 +8,12 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseIpv4, parseIpv4Subnet, subnetContains } from '../../core/values/ipv4.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { type AssetCache, ConfigUrls, findLoaders, serveBoots, type Ukis } from '../../pxe/index.ts';
-import { listedMachineMatcher } from '../machines/choosing/named-machines.ts';
-import type { RackWatch } from '../machines/observing/watch-rack.ts';
-import { pinnedCommandLines, pinnedUkis, rackAssets } from './asset-site.ts';
+import type { RackWatch } from '../machines/inventory/watch-rack.ts';
+import { listedMachineMatcher } from '../machines/matching/listed-machines.ts';
 import { chooseBoots } from './choose-boots.ts';
-import { allowedReplyDestinations } from './near-addresses.ts';
 import { openDhcp } from './open-dhcp.ts';
+import { pinnedCommandLines, pinnedUkis, rackAssets } from './rack-assets.ts';
+import { allowedReplyDestinations } from './reply-destinations.ts';
 
 const interfaceMissing = defineFault<{ name: string; there: readonly string[] }>('installer/interface-missing', {
   kind: 'operator',

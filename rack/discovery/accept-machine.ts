@@ -5,7 +5,7 @@ import type { MacAddress } from '../../core/values/mac-address.ts';
 import { addMachineEntry } from '../file/add-entry.ts';
 import { loadRackFile } from '../file/load-rack-file.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
-import { entriesOf } from '../machines/choosing/resolve-machines.ts';
+import { entriesOf } from '../machines/matching/resolve-machines.ts';
 import { type EntryValues, renderEntry } from './render-entry.ts';
 
 const machineUnseen = defineFault<{ mac: string }>('rack/machine-unseen', {

@@ -1,11 +1,11 @@
 import type { Rack } from '../../core/machines/rack.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
+import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../run/run-outcome.ts';
 import { discoveryPlan } from './discovery-plan.ts';
-import { powerOnMachines } from './wake-machines.ts';
+import { powerOnMachines } from './power-on-machines.ts';
 
 /**
  * Powers on machines that are off and waits until every machine in the rack file has been inspected. Returns a snapshot

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Disk, type Machine, machineIdOf, type TalosObservation } from '../../core/machines/machine.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
-import type { ReadFailure } from '../machines/observing/watch-rack.ts';
+import type { ReadFailure } from '../machines/inventory/watch-rack.ts';
 import { discoveryPlan, discoveryTimeout } from './discovery-plan.ts';
 
 const mac = parseMac('52:54:00:00:00:01')!;

@@ -4,12 +4,12 @@ import { blocked, done, type Plan, type Verdict } from '../../core/plan/step.ts'
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { invalidRackFileFault } from '../file/parse-rack-file.ts';
-import { renderDisk, resolveDisk } from '../machines/choosing/resolve-disk.ts';
-import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
-import { explainDiskMismatch, renderDiskSelector } from '../machines/explain-misfit.ts';
+import { explainDiskMismatch, renderDiskSelector } from '../machines/explain-disk-mismatch.ts';
+import { addressesNearby } from '../machines/inventory/scan-subnets.ts';
+import type { ReadFailure } from '../machines/inventory/watch-rack.ts';
 import { leftoverInstall, powerCycleRequired } from '../machines/machine-faults.ts';
-import { addressesNearby } from '../machines/observing/scan-subnets.ts';
-import type { ReadFailure } from '../machines/observing/watch-rack.ts';
+import { renderDisk, resolveDisk } from '../machines/matching/resolve-disk.ts';
+import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import { describeRemoval, type RemovedMachine } from '../memory/removed-machines.ts';
 
 /** The default time to wait for machines to appear. */

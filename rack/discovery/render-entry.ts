@@ -1,7 +1,7 @@
 import { type Disk, identityMacs, type Machine, type TalosObservation } from '../../core/machines/machine.ts';
-import { safeJson } from '../../core/values/json-text.ts';
-import { renderDisk, uniqueDiskKey } from '../machines/choosing/resolve-disk.ts';
+import { safeJson } from '../../core/values/safe-json.ts';
 import { describeHardware } from '../machines/describe-hardware.ts';
+import { renderDisk, uniqueDiskKey } from '../machines/matching/resolve-disk.ts';
 
 /** Placeholder for a value that the operator must supply. Validation rejects it, with line and path. */
 export const placeholder = 'CHANGE-ME';

@@ -5,7 +5,7 @@ import { type Disk, type Machine, machineIdOf } from '../../core/machines/machin
 import { parseMac } from '../../core/values/mac-address.ts';
 import { recordedDisks } from '../../test/recorded/recorded-disks.ts';
 import { parseRackFile } from '../file/parse-rack-file.ts';
-import { resolveDisk } from '../machines/choosing/resolve-disk.ts';
+import { resolveDisk } from '../machines/matching/resolve-disk.ts';
 import { renderStarter } from './render-starter.ts';
 
 const disk = (name: string, more: Partial<Disk> = {}): Disk => ({

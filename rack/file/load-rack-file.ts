@@ -3,11 +3,11 @@ import type { SourceLocation } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import { selectorProblem } from './classes/class-selector.ts';
-import type { PatchText } from './judge-patches.ts';
 import { invalidRackFileFault, parseRackDocument, type RackFile } from './parse-rack-file.ts';
 import { loadPlatformValues } from './platform/load-platform-values.ts';
 import { withPlatformPatches } from './platform/platform-patches.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
+import type { PatchText } from './validate-patches.ts';
 
 export interface RackFileSource {
   /** The file name as the operator gave it. */
@@ -61,7 +61,7 @@ export async function loadRackFile(
   });
   if (problems.length === 0 && sources.size > 0) {
     // Imported lazily: it loads the full Talos config schema, which most rack files do not need.
-    const { validatePatches } = await import('./judge-patches.ts');
+    const { validatePatches } = await import('./validate-patches.ts');
     problems.push(...validatePatches(spec, sources, document.place));
   }
   if (problems.length > 0) throw invalidRackFileFault(file, problems);

@@ -5,7 +5,7 @@ import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { describeIssue } from './describe-issue.ts';
 import { platformProblems } from './platform/check-platform.ts';
-import { withRequiredExtensions } from './platform/needed-extensions.ts';
+import { withRequiredExtensions } from './platform/required-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 import { rackFileInvalid } from './rack-file-faults.ts';
 

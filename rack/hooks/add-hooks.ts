@@ -5,7 +5,7 @@ import type { Clock } from '../../core/ports.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
-import { disruptsMachine, gateMachineStart } from '../control/before-machines.ts';
+import { disruptsMachine, gateMachineStart } from '../control/gate-machine-start.ts';
 
 const notReady = defineFault<{ hook: string; reason: string; span: number }>('rack/hook-not-ready', {
   kind: 'operator',

@@ -1,7 +1,7 @@
 import type { Plan } from '../../core/plan/step.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 import { addHooks } from './add-hooks.ts';
-import { callHook } from './ask-hook.ts';
+import { callHook } from './call-hook.ts';
 
 /** Adds the rack file's hooks to a plan. */
 export function withHooks(plan: Plan, { options, ports, run }: Pick<OpenRack, 'options' | 'ports' | 'run'>): Plan {

@@ -1,6 +1,6 @@
 import type { JournalEntry } from '../../core/journal/journal.ts';
 import type { Memory } from '../../core/plan/step.ts';
-import type { DiskId } from '../machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../machines/matching/resolve-disk.ts';
 
 /** A disk that the operator approved for writing. */
 export interface ApprovedDisk {

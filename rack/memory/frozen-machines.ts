@@ -1,5 +1,5 @@
 import type { JournalEntry, JournalRecord } from '../../core/journal/journal.ts';
-import { installStepId } from './machine-past.ts';
+import { installStepId } from './machine-history.ts';
 
 /** The frozen machines by name, with the reason. A machine that was then removed is held as removed instead. */
 export function frozenMachines(entries: readonly Pick<JournalEntry, 'record'>[]): ReadonlyMap<string, string> {

@@ -2,7 +2,7 @@ import type { Journal, JournalRecord } from '../../core/journal/journal.ts';
 import type { Disk } from '../../core/machines/machine.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
 import type { Memory } from '../../core/plan/step.ts';
-import type { DiskId } from '../machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../machines/matching/resolve-disk.ts';
 import {
   type ApprovedCertificate,
   type ApprovedDisk,
@@ -20,7 +20,7 @@ import {
   resetStepId,
   rollbackStepId,
   upgradeStepId,
-} from './machine-past.ts';
+} from './machine-history.ts';
 import { type RemovedMachine, removedFinder, removedMachines } from './removed-machines.ts';
 import type { SentConfig } from './sent-config.ts';
 import { unfinishedDisk } from './unfinished-disk.ts';

@@ -1,5 +1,5 @@
 import type { JournalEntry } from '../../core/journal/journal.ts';
-import { decodeMacs } from './machine-past.ts';
+import { decodeMacs } from './machine-history.ts';
 
 /** A machine that was removed from the cluster while unreachable. Its disk still has its old membership. */
 export interface RemovedMachine {

@@ -1,6 +1,6 @@
 import type { JournalEntry } from '../../core/journal/journal.ts';
-import type { DiskId } from '../machines/choosing/resolve-disk.ts';
-import { installStepId, resetStepId } from './machine-past.ts';
+import type { DiskId } from '../machines/matching/resolve-disk.ts';
+import { installStepId, resetStepId } from './machine-history.ts';
 
 /**
  * The disk of a started but unconfirmed install. Its contents are from that install, because the operator approved

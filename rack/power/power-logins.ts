@@ -1,6 +1,6 @@
 import type { Files } from '../../core/ports.ts';
 import type { PowerLogin } from '../../pxe/index.ts';
-import { type EncryptedFile, readEncrypted, writeEncrypted } from '../memory/sealed/sealed-file.ts';
+import { type EncryptedFile, readEncrypted, writeEncrypted } from '../memory/secrets/encrypted-file.ts';
 
 /** BMC credentials: a default, and overrides by machine name. */
 export interface PowerLogins {

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { PinnedCall, ProgramCall } from '../../core/ports.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { healthySpec } from '../../installer/checks/testing/healthy-rack.ts';
+import { healthySpec } from '../../installer/preflight/testing/healthy-rack.ts';
 import type { PowerLogin } from '../../pxe/index.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { savePowerLogin } from './power-logins.ts';

@@ -1,5 +1,5 @@
 import type { Rack } from '../../core/machines/rack.ts';
-import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
+import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 
 /**

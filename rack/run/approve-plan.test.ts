@@ -6,7 +6,7 @@ import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
-import type { DiskId } from '../machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../machines/matching/resolve-disk.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
 import { type Approval, approvalTtl, approvePlan, requestApproval } from './approve-plan.ts';
 

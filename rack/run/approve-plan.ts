@@ -6,7 +6,7 @@ import type { Memory } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import type { DiskId } from '../machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../machines/matching/resolve-disk.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 import { newCertificates, notCompared } from './approved-certificates.ts';
 import type { DisksToWrite } from './view-plan.ts';

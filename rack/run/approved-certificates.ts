@@ -3,7 +3,7 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { MachineProof, PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
+import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import type { ApprovedCertificate } from '../memory/approved-plans.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 

@@ -3,11 +3,11 @@ import { Journal } from '../../core/journal/journal.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
-import { selectorClasses } from '../file/classes/choosing-classes.ts';
+import { selectorClasses } from '../file/classes/selector-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
-import { selectClassMachines } from '../machines/choosing/choose-machines.ts';
+import { selectClassMachines } from '../machines/matching/select-class-machines.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
-import { restoreClassMachines } from '../memory/recall-machines.ts';
+import { restoreClassMachines } from '../memory/restore-class-machines.ts';
 import { openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 
 const classUnfilled = defineFault<{ name: string; why: string }>('installer/class-unfilled', {

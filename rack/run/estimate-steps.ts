@@ -1,4 +1,4 @@
-import { criticalPathLength } from '../../core/plan/longest-way.ts';
+import { criticalPathLength } from '../../core/plan/critical-path.ts';
 import type { Plan } from '../../core/plan/step.ts';
 
 /**
@@ -34,7 +34,7 @@ export function estimatedMinutes(step: string, learned: MeasuredMinutes = new Ma
 }
 
 /**
- * Measured durations by kind of step on this rack, which override the typical ones; see rack/memory/learned-minutes.ts.
+ * Measured durations by kind of step on this rack, which override the typical ones; see rack/memory/step-durations.ts.
  */
 export type MeasuredMinutes = ReadonlyMap<string, number>;
 

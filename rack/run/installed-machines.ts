@@ -1,5 +1,5 @@
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { ensureMachine } from '../machines/choosing/ensure-machine.ts';
+import { ensureMachine } from '../machines/matching/ensure-machine.ts';
 import type { OpenRack } from './open-rack.ts';
 
 /** The named machines, or by default all installed ones. Entries that are not installed yet are left to `node add`. */

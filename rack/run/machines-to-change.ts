@@ -1,5 +1,5 @@
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
-import { machineLocked } from '../control/obey-orders.ts';
+import { machineLocked } from '../control/pause-and-lock-gate.ts';
 import { installedMachines } from './installed-machines.ts';
 import type { OpenRack } from './open-rack.ts';
 

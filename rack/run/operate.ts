@@ -1,13 +1,13 @@
 import { overrideGates, viewOverrides } from '../../core/plan/override-gates.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
-import { withPauseAndLockGate } from '../control/obey-orders.ts';
+import { withPauseAndLockGate } from '../control/pause-and-lock-gate.ts';
 import { withHooks } from '../hooks/rack-hooks.ts';
 import { silenceAlerts } from '../hooks/silence-alerts.ts';
+import { runDryRun } from './dry-run.ts';
 import type { OpenRack } from './open-rack.ts';
 import type { RackJob } from './run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from './run-outcome.ts';
-import { runDryRun } from './try-out.ts';
 
 /**
  * What an operation would do to a rack, after inspection and before any change. `Yes` is the type of the operator's

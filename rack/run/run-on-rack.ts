@@ -1,10 +1,10 @@
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
-import { startRun } from './begin-run.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import { type OpenRack, openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 import { describeOutcome, describeStop, type RunOutcome } from './run-outcome.ts';
+import { startRun } from './start-run.ts';
 
 /** What one command does with a rack. */
 export interface RackJob {

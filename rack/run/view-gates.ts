@@ -1,7 +1,7 @@
 import { overrideGates } from '../../core/plan/override-gates.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
+import { previewGates } from '../../core/plan/preview-gates.ts';
 import type { Plan } from '../../core/plan/step.ts';
-import { previewGates } from '../../core/plan/survey-gates.ts';
 import type { OpenRack } from './open-rack.ts';
 
 /** Adds the current gate results to a plan view, so that the operator does not walk away from a run that will block. */

@@ -5,8 +5,8 @@ import type { CheckResult } from '../../core/plan/check-result.ts';
 import type { PlannedDisk, PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type DiskId, resolveDisk } from '../machines/choosing/resolve-disk.ts';
-import { resolveMachine } from '../machines/choosing/resolve-machines.ts';
+import { type DiskId, resolveDisk } from '../machines/matching/resolve-disk.ts';
+import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import type { RackMemory } from '../memory/rack-memory.ts';
 import { estimatedMinutes, estimatePlan, type MeasuredMinutes } from './estimate-steps.ts';
 

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { type LoneNode, startLoneNode } from '../lone-node.fixture.ts';
-import { shapeDifferences } from './form-differences.ts';
+import { shapeDifferences } from './shape-differences.ts';
 
 interface Recording {
   /** Types for which the recorded node had no resources. */

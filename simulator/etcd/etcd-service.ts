@@ -2,7 +2,7 @@ import type { Millis } from '../../core/values/millis.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
-import { sleepUnlessAborted } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import { locateEtcd } from './reach-etcd.ts';
 
 /**

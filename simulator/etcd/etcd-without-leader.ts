@@ -3,7 +3,7 @@ import type { Millis } from '../../core/values/millis.ts';
 import { Refusal } from '../api/talos-call.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
-import { aborted } from '../time/still-on.ts';
+import { aborted } from '../time/sleep-unless-aborted.ts';
 import type { EtcdCluster } from './sim-etcd.ts';
 
 /** How an etcd call fails. */

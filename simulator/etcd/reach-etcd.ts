@@ -2,7 +2,7 @@ import { status } from '@grpc/grpc-js';
 import { Refusal } from '../api/talos-call.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
-import { aborted } from '../time/still-on.ts';
+import { aborted } from '../time/sleep-unless-aborted.ts';
 import type { EtcdCluster, EtcdMember } from './sim-etcd.ts';
 
 /** The local etcd member and its cluster. If etcd is not running, fails after five seconds, as Talos does. */

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { handleKubeRequest, type KubeResponse } from './kube-answer.ts';
+import { handleKubeRequest, type KubeResponse } from './handle-kube-request.ts';
 import { KubeError, statusOf } from './objects/kube-status.ts';
 import type { KubeStore } from './objects/kube-store.ts';
 import { streamWatch } from './watching/kube-watch-stream.ts';

@@ -3,7 +3,7 @@ import type { Millis } from '../../core/values/millis.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
-import { sleepUnlessAborted } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import type { Listener } from './cluster-kubernetes.ts';
 import { talosManifests } from './talos-manifests.ts';
 

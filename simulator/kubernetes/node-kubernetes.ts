@@ -4,7 +4,7 @@ import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
-import { sleepUnlessAborted } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import type { KubernetesPlane } from './cluster-kubernetes.ts';
 import { isReady, nodeObject, withReadiness } from './node-object.ts';
 import { runPods } from './pods/run-pods.ts';

@@ -2,7 +2,7 @@ import { dig, digText } from '../../cluster/kube/kube-object.ts';
 import { isReady } from '../kubernetes/node-object.ts';
 import type { KubeStore } from '../kubernetes/objects/kube-store.ts';
 import type { ServiceResponse } from '../kubernetes/pods/workloads.ts';
-import { okResponse, recordedResponse, successResponse } from './linstor-words.ts';
+import { okResponse, recordedResponse, successResponse } from './linstor-responses.ts';
 import { freeDisks, type RackMachine, SimPools } from './sim-pools.ts';
 import { SimVolumes } from './sim-volumes.ts';
 

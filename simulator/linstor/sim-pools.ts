@@ -1,7 +1,7 @@
 import { digList, digText } from '../../cluster/kube/kube-object.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
 import type { ServiceResponse } from '../kubernetes/pods/workloads.ts';
-import { errorResponse, okResponse, recordedResponse, successResponse } from './linstor-words.ts';
+import { errorResponse, okResponse, recordedResponse, successResponse } from './linstor-responses.ts';
 
 export interface RackMachine {
   readonly name: string;

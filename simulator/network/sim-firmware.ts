@@ -3,12 +3,12 @@ import { millis } from '../../core/values/millis.ts';
 import type { MachineScenario } from '../scenario.ts';
 import type { SeededRandom } from '../seeded-random.ts';
 import { pace } from '../time/pace.ts';
-import { sleepUnlessAborted } from '../time/still-on.ts';
+import { sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import { type DhcpMessage, type DhcpOption, ipv4Bytes, readDhcp, writeDhcp } from './dhcp-wire.ts';
+import { evaluateOffer, type Offer } from './evaluate-offer.ts';
 import { downloadByHttp } from './firmware-http.ts';
 import { downloadByTftp } from './firmware-tftp.ts';
 import { Inbox } from './inbox.ts';
-import { evaluateOffer, type Offer } from './judge-offer.ts';
 import type { LanPort } from './lan-relay.ts';
 
 export interface FirmwareDeps {

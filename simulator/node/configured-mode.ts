@@ -10,7 +10,7 @@ import { isReadyInKubernetes, runKubelet } from '../kubernetes/node-kubernetes.t
 import { networkOf } from '../network/node-network.ts';
 import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
-import { aborted, sleepUnlessAborted } from '../time/still-on.ts';
+import { aborted, sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import type { BootEnd } from './talos-host.ts';
 import type { TalosNode } from './talos-node.ts';
 

@@ -8,7 +8,7 @@ import { matchDisk } from '../disk/match-disk.ts';
 import { networkOf } from '../network/node-network.ts';
 import { fingerprintOf, maintenanceIdentity } from '../sim-pki.ts';
 import { pace } from '../time/pace.ts';
-import { aborted, sleepUnlessAborted } from '../time/still-on.ts';
+import { aborted, sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import { runConfigured } from './configured-mode.ts';
 import type { BootEnd } from './talos-host.ts';
 import type { TalosNode } from './talos-node.ts';

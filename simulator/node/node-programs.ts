@@ -1,4 +1,4 @@
-import type { NodeHost, ProgramResult } from '../../node-agent/node-world.ts';
+import type { NodeHost, ProgramResult } from '../../node-agent/node-host.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
 import { runPoolProgram } from './pool-programs.ts';
 

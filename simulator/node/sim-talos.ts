@@ -2,7 +2,7 @@ import { phases, Sequence } from '../api/sequence.ts';
 import { readNodeConfig } from '../config/node-config.ts';
 import { fallbackKey, installUpgrade, type TalosInstall } from '../disk/sim-disk.ts';
 import { pace } from '../time/pace.ts';
-import { aborted, sleepUnlessAborted } from '../time/still-on.ts';
+import { aborted, sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
 import { runConfigured } from './configured-mode.ts';
 import { runMaintenance } from './maintenance-mode.ts';
 import type { BootEnd, BootFrom, TalosHost } from './talos-host.ts';

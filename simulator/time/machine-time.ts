@@ -1,7 +1,7 @@
 import type { Clock } from '../../core/ports.ts';
 import type { MachineFault } from '../scenario.ts';
 import { pace } from './pace.ts';
-import { sleepUnlessAborted } from './still-on.ts';
+import { sleepUnlessAborted } from './sleep-unless-aborted.ts';
 
 type Skew = MachineFault & { readonly kind: 'clock-skew' };
 

@@ -1,4 +1,4 @@
-import { type FieldSelector, managedSettingOf, touchesFields } from '../config/patches/decided-fields.ts';
+import { type FieldSelector, managedSettingOf, touchesFields } from '../config/patches/managed-fields.ts';
 import type { ConfigChange } from '../diff/diff-configs.ts';
 
 /** What is required for a config change to take effect on a running machine. */

@@ -4,7 +4,7 @@ import { parseDocuments } from '../document/parse-documents.ts';
 import type { CertificateAndKey } from '../keys/certificates/certificate.ts';
 import { encodePem } from '../keys/certificates/pem-base64.ts';
 import { renderDocuments } from '../patch/patch-documents.ts';
-import { setAt } from './part-images.ts';
+import { setAt } from './component-images.ts';
 
 /** The CAs that Talos can rotate while running, by their names in `TalosSecrets`. */
 export type RotatableCa = 'osCa' | 'kubernetesCa';

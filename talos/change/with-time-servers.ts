@@ -2,7 +2,7 @@ import { Document } from 'yaml';
 import { nodeAt } from '../document/config-document.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
 import { renderDocuments } from '../patch/patch-documents.ts';
-import { setAt } from './part-images.ts';
+import { setAt } from './component-images.ts';
 
 /** Sets the NTP servers, in TimeSyncConfig or in `machine.time`. Returns `undefined` if they are already set. */
 export function withTimeServers(config: string, servers: readonly string[]): string | undefined {

@@ -1,5 +1,5 @@
 import { Fault } from '../../core/fault.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 import type { CosiCalls } from './calls/cosi-calls.ts';
 import type { CosiResource, ResourceKind } from './resources/cosi-resource.ts';
 

@@ -1,10 +1,10 @@
 import { contractOf, isContractAtLeast } from '../document/talos-contract.ts';
 import type { PlainDocument } from '../document-builder/config-document.ts';
 import { applyPatches } from '../patch/apply-patches.ts';
+import { connectivityProbe } from './documents/connectivity-probe.ts';
 import { kubernetesDocuments } from './documents/kubernetes-documents.ts';
 import { mainDocument } from './documents/main-document.ts';
 import { networkDocuments } from './documents/network-documents.ts';
-import { connectivityProbe } from './documents/own-probe.ts';
 import { systemDocuments } from './documents/system-documents.ts';
 import type { MachineConfigRequest } from './machine-config-request.ts';
 import { patchLayersOf } from './patches/config-patches.ts';

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
 import { nodeAt, pairOf, textOf } from '../document/config-document.ts';
-import { MergeError } from './merge-refusal.ts';
+import { MergeError } from './merge-error.ts';
 import { resolvedKind } from './resolve-scalar.ts';
 
 /**

@@ -5,7 +5,7 @@ import { parseDocuments } from '../document/parse-documents.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { checkConflicts } from '../validate/check-conflicts.ts';
 import { applyJsonPatch } from './apply-json-patch.ts';
-import { MergeError } from './merge-refusal.ts';
+import { MergeError } from './merge-error.ts';
 import { extractDeletions } from './patch-deletions.ts';
 import { type PatchDocument, patchDocuments, renderDocuments } from './patch-documents.ts';
 import { type PatchProblem, patchRefused } from './patch-faults.ts';

@@ -3,7 +3,7 @@ import { pairOf, textOf, valueOf } from '../document/config-document.ts';
 import { fieldsOf } from '../document/config-fields.ts';
 import type { Shape } from '../document/field-shape.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
-import { MergeError } from './merge-refusal.ts';
+import { MergeError } from './merge-error.ts';
 import { type Deletion, renderKeys } from './patch-deletions.ts';
 
 /**

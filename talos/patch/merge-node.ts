@@ -3,7 +3,7 @@ import { cloneMap, isAbsent, join, textOf, valueOf } from '../document/config-do
 import { fieldsOf } from '../document/config-fields.ts';
 import type { ListShape, MappingShape, ScalarShape, Shape, TableShape } from '../document/field-shape.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
-import { MergeError } from './merge-refusal.ts';
+import { MergeError } from './merge-error.ts';
 import {
   isAlwaysOverwritten,
   isKeyPair,

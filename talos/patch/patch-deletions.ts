@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
 import { isAbsent, join, textOf } from '../document/config-document.ts';
-import { MergeError } from './merge-refusal.ts';
+import { MergeError } from './merge-error.ts';
 
 /** One `$patch: delete` of a patch. */
 export interface Deletion {

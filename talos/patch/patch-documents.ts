@@ -4,8 +4,8 @@ import { documentShape } from '../document/config-fields.ts';
 import type { MappingShape, Shape } from '../document/field-shape.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { deletePath } from './delete-path.ts';
+import { MergeError } from './merge-error.ts';
 import { mergeMapping, mergeUnknown } from './merge-node.ts';
-import { MergeError } from './merge-refusal.ts';
 import type { Deletion } from './patch-deletions.ts';
 
 /** One document of a strategic merge patch, with its deletions extracted. */

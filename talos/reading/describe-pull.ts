@@ -1,6 +1,6 @@
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
-import { ActivityLog, renderBootActivity } from './work-log.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
+import { ActivityLog, renderBootActivity } from './activity-log.ts';
 
 /**
  * Describes the image pull of a service. Talos reports a service as Preparing during the pull, and only the kernel log

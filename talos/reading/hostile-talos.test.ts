@@ -8,8 +8,8 @@ import { type CertificateAndKey, createCa } from '../keys/certificates/certifica
 import { observeTalos } from '../testing/observe-talos.ts';
 import { serveTalos, type TalosServer } from '../testing/serve-talos.ts';
 import { trueRandom } from '../testing/true-random.ts';
-import { ResponseBudget } from '../wire/answer-budget.ts';
 import type { GrpcHandlers } from '../wire/grpc-service.ts';
+import { ResponseBudget } from '../wire/response-budget.ts';
 
 const clock = Object.assign(new VirtualClock(), { now: () => new Date() });
 let authority: CertificateAndKey;

@@ -2,7 +2,7 @@ import { Fault } from '../../core/fault.ts';
 import { resourceKinds as kinds } from '../client/resources/resource-kinds.ts';
 import { listPresent } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 
 /** A machine's A/B boot entries, by name, such as `Talos-v1.13.9.efi`. */
 export interface BootEntries {

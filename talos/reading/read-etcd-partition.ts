@@ -1,7 +1,7 @@
 import { resourceKinds } from '../client/resources/resource-kinds.ts';
 import { listPresent } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 
 /**
  * Returns the partition to wipe to remove etcd's data: EPHEMERAL, or the dedicated ETCD partition that clusters created

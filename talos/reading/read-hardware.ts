@@ -11,7 +11,7 @@ import type {
 import { resourceKinds as kinds, type TypedKind } from '../client/resources/resource-kinds.ts';
 import { listPresent, type TypedResource } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 import { imageOf } from './compare-schematic.ts';
 
 export interface HardwareReading {

@@ -5,7 +5,7 @@ import { diskContentsOf, leftoversOn, renderContent } from '../client/resources/
 import { resourceKinds as kinds, type TypedKind } from '../client/resources/resource-kinds.ts';
 import { isPresent, listPresent, listTyped, type TypedResource } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 import { talosInvalidResponse, talosNotSupported } from '../wire/talos-faults.ts';
 import { layoutOf } from './disk-layout.ts';
 import { readHardware, systemOf } from './read-hardware.ts';

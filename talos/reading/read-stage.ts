@@ -3,7 +3,7 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import { resourceKinds as kinds } from '../client/resources/resource-kinds.ts';
 import { listPresent, type TypedResource } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 
 /** The stage, readiness and Talos version of a configured machine. */
 export type MachineStage = Pick<TalosObservation, 'stage' | 'isReady' | 'unmetConditions' | 'version'>;

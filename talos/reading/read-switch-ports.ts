@@ -3,7 +3,7 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import { resourceKinds as kinds } from '../client/resources/resource-kinds.ts';
 import { listPresent } from '../client/resources/typed-resources.ts';
 import type { TalosClient } from '../client/talos-client.ts';
-import type { CallOptions } from '../wire/call-end.ts';
+import type { CallOptions } from '../wire/call-deadline.ts';
 import { connectionFaultCodes } from './read-hardware.ts';
 
 type Inventory = Pick<TalosObservation, 'hardware' | 'image' | 'unknown'>;

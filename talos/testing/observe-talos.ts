@@ -1,5 +1,5 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
-import { openTalosReader } from '../reading/open-reading.ts';
+import { openTalosReader } from '../reading/open-reader.ts';
 import type { TalosTarget } from '../wire/open-channel.ts';
 
 /** Reads a machine once, over a new connection. */

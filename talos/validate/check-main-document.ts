@@ -1,6 +1,6 @@
 import { isContractAtLeast } from '../document/talos-contract.ts';
 import { checkCluster } from './check-cluster.ts';
-import { checkAnnotations, checkLabels, checkTaints } from './check-node-names.ts';
+import { checkAnnotations, checkLabels, checkTaints } from './check-node-metadata.ts';
 import type { ConfigReader } from './config-reader.ts';
 import { isSubnet } from './network-text.ts';
 

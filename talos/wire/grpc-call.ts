@@ -4,7 +4,7 @@ import { Metadata, type ServiceError } from '@grpc/grpc-js';
 import { Fault } from '../../core/fault.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { MachineService } from '../gen/machine/machine_pb.ts';
-import { CallDeadline, type CallOptions } from './call-end.ts';
+import { CallDeadline, type CallOptions } from './call-deadline.ts';
 import { envelopeError } from './envelope-error.ts';
 import type { GrpcChannel, GrpcEndpoint } from './grpc-channel.ts';
 import { type FaultContext, faultOfGrpc, wasNeverSent } from './grpc-fault.ts';

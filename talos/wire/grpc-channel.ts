@@ -1,5 +1,5 @@
 import type { Client } from '@grpc/grpc-js';
-import { SharedTimer } from './shared-alarm.ts';
+import { SharedTimer } from './shared-timer.ts';
 
 /** A client for one endpoint. It connects on the first call and stays connected. */
 export interface GrpcEndpoint {

@@ -1,6 +1,6 @@
 import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
-import { CallDeadline, type CallOptions } from './call-end.ts';
+import { CallDeadline, type CallOptions } from './call-deadline.ts';
 import { envelopeError } from './envelope-error.ts';
 import { contextOf, faultOfCall, onFailure, routingMetadata, throwIfClosed } from './grpc-call.ts';
 import type { GrpcChannel } from './grpc-channel.ts';

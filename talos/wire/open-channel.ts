@@ -4,7 +4,7 @@ import { type ChannelCredentials, type ChannelOptions, Client, credentials } fro
 import type { Endpoint } from '../../core/ports.ts';
 import { opensslPem } from '../keys/certificates/private-key.ts';
 import type { TalosKeys } from '../keys/talos-keys.ts';
-import { anonymousTlsContext } from './anybody.ts';
+import { anonymousTlsContext } from './anonymous-tls-context.ts';
 import { GrpcChannel, type GrpcEndpoint } from './grpc-channel.ts';
 import { KeepAliveCredentials } from './keep-alive-credentials.ts';
 import { PinnedCredentials } from './pinned-credentials.ts';

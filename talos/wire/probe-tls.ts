@@ -1,6 +1,6 @@
 import { connect, type SecureVersion, type TLSSocket } from 'node:tls';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import { anonymousTlsContext } from './anybody.ts';
+import { anonymousTlsContext } from './anonymous-tls-context.ts';
 import { hostAndPort, portOf, type TalosTarget } from './open-channel.ts';
 import { talosCancelled, talosUnreachable } from './talos-faults.ts';
 

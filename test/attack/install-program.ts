@@ -5,8 +5,8 @@
 import { resolve } from 'node:path';
 import { demoMachines } from '../../simulator/demo-rack.ts';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
-import { describeRun } from '../sim/site/expect-exit.ts';
-import { startTestRack } from '../sim/site/start-site.ts';
+import { describeRun } from '../sim/harness/expect-exit.ts';
+import { startTestRack } from '../sim/harness/start-test-rack.ts';
 import { attackLayout } from './attack-network.ts';
 import { type ProcessReport, reportName } from './process-report.ts';
 

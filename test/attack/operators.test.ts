@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
-import { expectExit, faultsOf } from '../sim/site/expect-exit.ts';
-import { secondComputer, secondComputerWithKeys } from '../sim/site/second-computer.ts';
-import type { CommandRun, TestRack } from '../sim/site/start-site.ts';
-import { type TestRackOptions, wipesOf, withTestRack } from '../sim/site/visit-site.ts';
+import { expectExit, faultsOf } from '../sim/harness/expect-exit.ts';
+import { secondComputer, secondComputerWithKeys } from '../sim/harness/second-computer.ts';
+import type { CommandRun, TestRack } from '../sim/harness/start-test-rack.ts';
+import { type TestRackOptions, wipesOf, withTestRack } from '../sim/harness/with-test-rack.ts';
 
 let number = 206;
 const atRack = (size: { controlPlanes: number; workers: number }, visit: (testRack: TestRack) => Promise<void>) => {

@@ -3,11 +3,11 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
-import { clusterSecrets } from '../../rack/memory/sealed/cluster-secrets.ts';
+import { clusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
 import { leakFinder } from '../../talos/testing/find-leaks.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
-import { withTestRack } from '../sim/site/visit-site.ts';
+import { withTestRack } from '../sim/harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
 /** Secrets that an operator has put into the patches of the rack file. */

@@ -3,9 +3,9 @@ import { runInNewContext } from 'node:vm';
 import type { Disk, Link, Machine, TalosObservation } from '../../core/machines/machine.ts';
 import { emptyRack, type Fact, machineWithMac, observe, type Rack } from '../../core/machines/rack.ts';
 import { macOfBytes } from '../../core/values/mac-address.ts';
-import { openInventory } from '../../rack/machines/observing/open-inventory.ts';
-import { reportMachines } from '../../rack/machines/observing/report-machines.ts';
-import { renderMachineTable } from '../../ui/answers/machine-table.ts';
+import { openInventory } from '../../rack/machines/inventory/open-inventory.ts';
+import { reportMachines } from '../../rack/machines/inventory/report-machines.ts';
+import { renderMachineTable } from '../../ui/reports/machine-table.ts';
 import { MemoryFiles } from '../fakes/memory-files.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { startLargeTestRack } from '../sim/site/start-large-site.ts';
+import { startLargeTestRack } from '../sim/harness/start-large-test-rack.ts';
 
 /** Preloaded into a program to make its stdout look like a wide terminal. */
 const terminal = `data:text/javascript,Object.assign(process.stdout,{isTTY:true,columns:200,rows:50});process.env.TERM='xterm-256color';process.env.NODE_ENV='production'`;

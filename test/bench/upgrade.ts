@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { millis } from '../../core/values/millis.ts';
 import { type ProcessReport, reportName } from '../attack/process-report.ts';
-import { setup } from '../sim/site/bundle-program.ts';
+import { setup } from '../sim/harness/bundle-program.ts';
 
 /**
  * `npm run bench:upgrade [MACHINES]`: runs the real command in its own process against a simulated rack. Measures the
@@ -14,7 +14,7 @@ const goal = { planSeconds: 10, megabytes: 500, lostSeconds: 2 };
 const requiredSeconds = 30;
 
 const removeProgram = await setup();
-const { startLargeTestRack } = await import('../sim/site/start-large-site.ts');
+const { startLargeTestRack } = await import('../sim/harness/start-large-test-rack.ts');
 const launch = [process.execPath, '--import', resolve('dist/test/attack/watch-process.js')];
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'os'];
 

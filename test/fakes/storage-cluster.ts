@@ -1,6 +1,6 @@
 import { digList, digText, type KubeClient, type KubeObject } from '../../cluster/index.ts';
-import { runNodeCommand } from '../../node-agent/carry-out.ts';
-import type { NodeHost } from '../../node-agent/node-world.ts';
+import type { NodeHost } from '../../node-agent/node-host.ts';
+import { runNodeCommand } from '../../node-agent/run-node-command.ts';
 import type { SimLinstor } from '../../simulator/linstor/sim-linstor.ts';
 
 /**

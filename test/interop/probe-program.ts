@@ -7,13 +7,13 @@ import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { nodeNetwork } from '../../bin/adapters/host/node-network.ts';
 import { nodeRandom } from '../../bin/adapters/host/node-random.ts';
-import { knockUdp } from '../../bin/adapters/sockets/udp/knock-udp.ts';
+import { knockUdp } from '../../bin/adapters/sockets/udp/probe-udp.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
-import { findAddressHolder } from '../../installer/checks/probes/find-address-holder.ts';
-import { probeDns } from '../../installer/checks/probes/probe-dns.ts';
-import { probeLocalClock } from '../../installer/checks/probes/probe-own-clock.ts';
-import { probeMtu } from '../../installer/checks/probes/probe-packets.ts';
+import { findAddressHolder } from '../../installer/preflight/probes/find-address-holder.ts';
+import { probeDns } from '../../installer/preflight/probes/probe-dns.ts';
+import { probeLocalClock } from '../../installer/preflight/probes/probe-local-clock.ts';
+import { probeMtu } from '../../installer/preflight/probes/probe-mtu.ts';
 
 const [kind = '', first = '', second = '', ...more] = process.argv.slice(2);
 const ports = { network: nodeNetwork, files: nodeFiles, clock: nodeClock, random: nodeRandom };

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import { thisNode } from '../../bin/adapters/node/node-world.ts';
 import { minutes } from '../../core/values/millis.ts';
-import { runNodeCommand } from '../../node-agent/carry-out.ts';
+import { runNodeCommand } from '../../node-agent/run-node-command.ts';
 
 /** A request to the guest: a shell command or a node agent command. */
 export type GuestRequest = { readonly shell: string } | { readonly order: object };

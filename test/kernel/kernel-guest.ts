@@ -5,9 +5,9 @@ import { chmod, copyFile, mkdir, mkdtemp, readFile, rm, truncate, writeFile } fr
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import type { ProgramResult } from '../../node-agent/node-world.ts';
+import type { ProgramResult } from '../../node-agent/node-host.ts';
+import { buildRootfs } from '../../packaging/node-image/build-rootfs.ts';
 import { bundleProgram } from '../../packaging/node-image/bundle-program.ts';
-import { buildRootfs } from '../../packaging/node-image/make-root.ts';
 import { linuxKernel, linuxModules } from '../firmware/debian-package.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
 import type { GuestRequest } from './guest-program.ts';

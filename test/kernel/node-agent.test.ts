@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { DrbdResponse } from '../../core/node-agent/drbd-ends.ts';
+import type { DrbdResponse } from '../../core/node-agent/drbd-state.ts';
 import type { DisksResponse } from '../../core/node-agent/protocol.ts';
 import type { NodeHealth } from '../../node-agent/health/examine-node.ts';
 import { KernelGuest } from './kernel-guest.ts';

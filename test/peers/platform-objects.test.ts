@@ -7,7 +7,7 @@ import { platformLayers } from '../../cluster/delivery/layers.ts';
 import { connectKube, type KubeClient, type KubeObject } from '../../cluster/index.ts';
 import { isEstablished } from '../../cluster/kube/readiness.ts';
 import { type KubeTransport, openTransport } from '../../cluster/kube/wire/kube-transport.ts';
-import { allServiceObjects } from '../catalog/every-order.ts';
+import { allServiceObjects } from '../catalog/all-services.ts';
 import { rackWith } from '../catalog/rack-with.ts';
 import { createKubeCredentials } from '../fakes/kube-credentials.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';

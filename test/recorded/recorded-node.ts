@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { NodeHost } from '../../node-agent/node-world.ts';
+import type { NodeHost } from '../../node-agent/node-host.ts';
 
 const answers = new Map(
   readFileSync('test/recorded/node/node-answers.jsonl', 'utf8')

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { nodesResponse, poolsResponse, resourcesResponse } from '../../cluster/linstor/linstor-answers.ts';
+import { nodesResponse, poolsResponse, resourcesResponse } from '../../cluster/linstor/linstor-responses.ts';
 import { type StorageReading, storageReading } from '../../cluster/linstor/storage-reading.ts';
 import type { Replica } from '../../core/storage/replica.ts';
 import { linstorExchange } from '../../simulator/recordings/linstor-exchange.ts';

@@ -14,7 +14,7 @@ export interface RunPlan {
   readonly checks: readonly ('ground' | 'check')[];
   readonly hasUnit: boolean;
   readonly files: readonly TestFile[];
-  /** Chooses the kill points and fault schedules; see test/sim/site/sampling.ts. */
+  /** Chooses the kill points and fault schedules; see test/sim/harness/sampling.ts. */
   readonly seed: string | undefined;
   /** What is printed before the run. */
   readonly summary: readonly string[];

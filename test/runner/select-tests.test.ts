@@ -64,9 +64,9 @@ describe('affectedTests', () => {
     ['node-agent/any.ts', 'test/kernel/node-agent.test.ts'],
     ['talos/patch/any.ts', 'test/peers/patch-oracle.test.ts'],
     ['agent/disruption/drain/any.ts', 'test/peers/kwok/upgrade.test.ts'],
-    ['agent/rotate/any.ts', 'test/sim/upkeep/rotate.test.ts'],
+    ['agent/rotate/any.ts', 'test/sim/operations/rotate.test.ts'],
     ['docs/runbooks/any.md', 'test/sim/recover/kill-recover.test.ts'],
-    ['test/attack/clone.test.ts', 'test/attack/clone.test.ts'],
+    ['test/attack/impostor.test.ts', 'test/attack/impostor.test.ts'],
   ])('maps %s to %s', (changed, test) => {
     const { files: affected, hasSharedChange } = affectedTests([changed], paths);
     expect(affected).toContain(test);

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { afterEach, it } from 'vitest';
-import { Workstation } from './site.ts';
+import { Workstation } from './workstation.ts';
 
 let workstation: Workstation | undefined;
 afterEach(() => workstation?.close());

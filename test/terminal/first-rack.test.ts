@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { Workstation } from './site.ts';
+import { Workstation } from './workstation.ts';
 
 let workstation: Workstation | undefined;
 afterEach(() => workstation?.close());

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { Workstation } from './site.ts';
+import { Workstation } from './workstation.ts';
 
 let workstation: Workstation | undefined;
 afterEach(() => workstation?.close());

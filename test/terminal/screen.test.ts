@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Workstation } from './site.ts';
 import type { Terminal } from './terminal.ts';
+import { Workstation } from './workstation.ts';
 
 /** Presses a key, which shows its command line, and then Enter, which runs it. */
 async function begins(terminal: Terminal, key: string, line: string): Promise<void> {

@@ -1,12 +1,12 @@
-import { bootPage } from './each/boot-page.ts';
-import { checksPage } from './each/checks-page.ts';
-import { helpPage } from './each/help-page.ts';
-import { journalPage, platformPage, storagePage } from './each/listed-pages.ts';
-import { machinePage } from './each/machine-page.ts';
-import { machinesPage } from './each/machines-page.ts';
-import { racksPage } from './each/racks-page.ts';
-import { runPage } from './each/run-page.ts';
 import type { Page, PageName } from './page.ts';
+import { bootPage } from './views/boot-page.ts';
+import { checksPage } from './views/checks-page.ts';
+import { helpPage } from './views/help-page.ts';
+import { journalPage, platformPage, storagePage } from './views/listed-pages.ts';
+import { machinePage } from './views/machine-page.ts';
+import { machinesPage } from './views/machines-page.ts';
+import { racksPage } from './views/racks-page.ts';
+import { runPage } from './views/run-page.ts';
 
 /** All TUI pages, in the order of their keys. */
 export const allPages: readonly Page[] = [

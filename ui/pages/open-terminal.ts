@@ -1,15 +1,15 @@
 import type { Millis } from '../../core/values/millis.ts';
-import { promptLine } from '../renderers/ask-line.ts';
-import type { RendererOptions } from '../renderers/face.ts';
+import { promptLine } from '../renderers/prompt-line.ts';
+import type { RendererOptions } from '../renderers/renderer.ts';
 import { openSink } from '../renderers/sink.ts';
-import { releaseInput } from '../screen/let-go.ts';
 import type { LiveScreen } from '../screen/open-screen.tsx';
+import { releaseInput } from '../screen/release-input.ts';
 import { TerminalOutput } from '../screen/terminal-output.ts';
 import { printable } from '../text/printable.ts';
-import type { Navigation } from './browser.ts';
 import { renderPage, rowsOnPage } from './frame/render-page.ts';
 import type { KeyPress } from './keys/key-press.ts';
 import { joinWords } from './keys/split-words.ts';
+import type { Navigation } from './navigation.ts';
 import type { RackFacts } from './rack-facts.ts';
 
 /** The terminal while the TUI is open. */

@@ -1,6 +1,6 @@
 import type { Millis } from '../../core/values/millis.ts';
 import type { Segment } from '../screen/screen-row.ts';
-import type { TerminalStyle } from '../text/look.ts';
+import type { TerminalStyle } from '../text/terminal-style.ts';
 import type { RackFacts } from './rack-facts.ts';
 
 export type PageName =

@@ -1,6 +1,6 @@
 import type { BootTimelines } from '../../core/boots/boot-timeline.ts';
 import type { MachineReport } from '../../core/machines/machine-report.ts';
-import type { GateResult } from '../../core/plan/survey-gates.ts';
+import type { GateResult } from '../../core/plan/preview-gates.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { emptyView, type RunView } from '../run/run-view.ts';
 

@@ -1,7 +1,7 @@
 import type { Millis } from '../../core/values/millis.ts';
-import type { TerminalStyle } from '../text/look.ts';
+import type { TerminalStyle } from '../text/terminal-style.ts';
 import { pageOf } from './all-pages.ts';
-import type { PageState } from './browser.ts';
+import type { PageState } from './navigation.ts';
 import { type PageContent, type PageRow, textOf } from './page.ts';
 import type { RackFacts } from './rack-facts.ts';
 

@@ -1,8 +1,8 @@
-import { releaseInput } from '../screen/let-go.ts';
+import { releaseInput } from '../screen/release-input.ts';
 import { wrapText } from '../text/fit-text.ts';
 import { printable } from '../text/printable.ts';
-import { promptLine } from './ask-line.ts';
-import type { RendererOptions } from './face.ts';
+import { promptLine } from './prompt-line.ts';
+import type { RendererOptions } from './renderer.ts';
 import { openSink } from './sink.ts';
 
 /** Opens a line-based dialogue that works with any terminal and screen reader. */

@@ -1,5 +1,5 @@
 import type { StampedEvent } from '../../core/event.ts';
-import { safeJson } from '../../core/values/json-text.ts';
+import { safeJson } from '../../core/values/safe-json.ts';
 
 /**
  * Renders an event as one line of NDJSON, without the newline, tagged with apiVersion and kind. Event fields keep their

@@ -1,4 +1,4 @@
-import { criticalPathLength } from '../../core/plan/longest-way.ts';
+import { criticalPathLength } from '../../core/plan/critical-path.ts';
 import { type Millis, millis, minutes } from '../../core/values/millis.ts';
 import { type RunView, stepStartTime } from './run-view.ts';
 

@@ -5,7 +5,7 @@ import { type Millis, millis, minutes } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
 import { renderBytes } from '../text/render-bytes.ts';
 import { type MachineState, machineStates, stateOf } from './machine-state.ts';
-import { memoizeByObject } from './once-for-each.ts';
+import { memoizeByObject } from './memoize-by-object.ts';
 import {
   isActive,
   type MachineView,

@@ -5,7 +5,7 @@ import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
-import { memoizeByObject } from './once-for-each.ts';
+import { memoizeByObject } from './memoize-by-object.ts';
 
 /** The state derived from a run's events. Renderers draw from it and add nothing to it. */
 export interface RunView {

@@ -1,7 +1,7 @@
 import { type Instance, type RenderOptions, render } from 'ink';
 import { createRef } from 'react';
 import type { KeyPress } from '../pages/keys/key-press.ts';
-import type { InputStream } from '../renderers/ask-line.ts';
+import type { InputStream } from '../renderers/prompt-line.ts';
 import { renderTone } from './render-tone.ts';
 import { type History, Screen } from './screen.tsx';
 import type { Row, Segment } from './screen-row.ts';

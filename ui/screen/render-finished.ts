@@ -2,8 +2,8 @@ import type { StampedEvent } from '../../core/event.ts';
 import { describeEvent } from '../run/describe-event.ts';
 import type { RunView } from '../run/run-view.ts';
 import { wrapText } from '../text/fit-text.ts';
-import type { TerminalStyle } from '../text/look.ts';
 import { printable } from '../text/printable.ts';
+import type { TerminalStyle } from '../text/terminal-style.ts';
 import { renderTimeOfDay } from '../text/timestamp.ts';
 import type { Segment } from './screen-row.ts';
 

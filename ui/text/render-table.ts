@@ -1,6 +1,6 @@
 import { fitText, lengthOf } from './fit-text.ts';
-import type { TerminalStyle } from './look.ts';
 import { printable } from './printable.ts';
+import type { TerminalStyle } from './terminal-style.ts';
 
 const gap = '   ';
 

@@ -3,8 +3,13 @@ import { defineFault, faultFrom } from '../../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { blockingBudgets, describeBlockedEviction, type PodDisruptionBudget, selectsPod } from './budget.ts';
 import { needsEviction, type Pod, podName } from './pod.ts';
+import {
+  blockingBudgets,
+  describeBlockedEviction,
+  type PodDisruptionBudget,
+  selectsPod,
+} from './pod-disruption-budget.ts';
 
 const evictionBlocked = defineFault<{ holds: readonly string[] }>('agent/pods-held', {
   kind: 'environment',

@@ -5,8 +5,12 @@ import { type Gate, type GateVerdict, pass, stop, wait } from '../../../core/pla
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { evaluateNodeDowntime, type NodeDowntimeVerdict, type StorageSample } from '../volumes/judge-going-down.ts';
-import type { DisruptionPolicy } from './allowances.ts';
+import {
+  evaluateNodeDowntime,
+  type NodeDowntimeVerdict,
+  type StorageSample,
+} from '../volumes/evaluate-node-downtime.ts';
+import type { DisruptionPolicy } from './disruption-policy.ts';
 import { drbdDevices, unprobedDrbdCandidate } from './drbd-devices.ts';
 
 const unmanagedDrbdDevices = defineFault<{ name: string; devices: readonly string[] }>('agent/drbd-in-use', {

@@ -1,6 +1,6 @@
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { describeNotReadyNodes } from './workloads/neighbours-gate.ts';
+import { describeNotReadyNodes } from './workloads/nodes-ready-gate.ts';
 
 /** Requires all other control planes to be Ready. Unlike the gate for other nodes, it cannot be overridden. */
 export const oneControlPlaneGate = (name: string, controlPlanes: readonly string[], kube: UseKube): Gate => ({

@@ -9,8 +9,8 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { createAgeIdentity, type TalosClient } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { backUpEtcd } from './back-up-etcd.ts';
-import type { CallMember } from './choose-members.ts';
 import { pruneBackups, verifyBackups } from './list-backups.ts';
+import type { CallMember } from './rank-snapshot-sources.ts';
 
 const real = gunzipSync(
   await readFile(join(import.meta.dirname, '../../../cluster/etcd-snapshot/testdata/one-member.db.gz')),

@@ -1,9 +1,9 @@
 import type { EtcdSnapshot } from '../../../cluster/index.ts';
 import { type Fault, faultFrom } from '../../../core/fault.ts';
 import type { Clock } from '../../../core/ports.ts';
-import { type CallMember, rankSnapshotSources, type SnapshotSource } from './choose-members.ts';
-import { type SnapshotDestination, saveSnapshot } from './keep-snapshot.ts';
-import type { BackupPorts } from './read-backup.ts';
+import { type CallMember, rankSnapshotSources, type SnapshotSource } from './rank-snapshot-sources.ts';
+import { type SnapshotDestination, saveSnapshot } from './save-snapshot.ts';
+import type { BackupPorts } from './verify-backup.ts';
 
 export interface BackupJob extends SnapshotDestination {
   readonly ask: CallMember;

@@ -5,8 +5,8 @@ import type { Clock, LargeFiles } from '../../../core/ports.ts';
 import type { RetentionPolicy } from '../../../core/rack-spec/keys/backups.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
 import { parseBackupTime } from './backup-name.ts';
-import { backupsPastRetention } from './outlived-backups.ts';
-import { type BackupPorts, verifyBackup } from './read-backup.ts';
+import { backupsPastRetention } from './retention.ts';
+import { type BackupPorts, verifyBackup } from './verify-backup.ts';
 
 export interface StoredBackup {
   readonly path: string;

@@ -3,7 +3,7 @@ import { blocked, done, todo } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
 import type { EtcdAlarm, EtcdStatus } from '../../../talos/index.ts';
-import { type BackupStepOptions, backupStep } from '../backup/back-up-first.ts';
+import { type BackupStepOptions, backupStep } from '../backup/backup-step.ts';
 
 /** The operations that defragmentation needs from one etcd member. */
 export interface DefragmentMember {

@@ -3,7 +3,7 @@ import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
-import { backupDeps } from '../backup/backup-site.ts';
+import { backupDeps } from '../backup/backup-deps.ts';
 import { type DefragmentMember, defragmentPlan } from './defragment-plan.ts';
 
 /** Proposes defragmenting a full etcd so that it accepts writes again. */

@@ -2,14 +2,14 @@ import { inSequence } from '../../../core/plan/in-sequence.ts';
 import { blocked, done, type Plan, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { queryAny } from '../../../rack/access/ask-any.ts';
 import { corruptMembers } from '../../../rack/access/corrupt-members.ts';
 import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
+import { queryAny } from '../../../rack/access/query-any.ts';
 import { removeMember } from '../../../rack/access/remove-member.ts';
 import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
-import { backupStep } from '../backup/back-up-first.ts';
-import { removeMemberStep } from './drop-member.ts';
-import type { MemberDeps } from './member-site.ts';
+import { backupStep } from '../backup/backup-step.ts';
+import type { MemberDeps } from './member-deps.ts';
+import { removeMemberStep } from './remove-member-step.ts';
 
 /**
  * Plan that removes the member named by the CORRUPT alarm, which deletes only its etcd data, and then disarms the

@@ -2,8 +2,8 @@ import { defineFault } from '../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, type StepHistory, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { EtcdMembership } from '../../../rack/access/ask-etcd.ts';
 import { type EtcdCluster, removalBlocker } from '../../../rack/access/etcd-cluster.ts';
+import type { EtcdMembership } from '../../../rack/access/etcd-state.ts';
 
 export const quorumAtRisk = defineFault<{ name: string; reason: string }>('installer/quorum-in-danger', {
   kind: 'operator',

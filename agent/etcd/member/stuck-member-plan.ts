@@ -4,9 +4,9 @@ import { blocked, type Plan } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { removeMember } from '../../../rack/access/remove-member.ts';
-import { backupStep } from '../backup/back-up-first.ts';
-import { removeMemberStep } from './drop-member.ts';
-import type { MemberDeps } from './member-site.ts';
+import { backupStep } from '../backup/backup-step.ts';
+import type { MemberDeps } from './member-deps.ts';
+import { removeMemberStep } from './remove-member-step.ts';
 
 /** Long enough for a member to start, or for a learner to sync a database of several gigabytes. */
 const promotionTimeout: Millis = minutes(5);

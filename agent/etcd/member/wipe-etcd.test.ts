@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { resourceKinds, type TalosClient } from '../../../talos/index.ts';
-import { InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
 import { wipeEtcd } from './wipe-etcd.ts';
 
 const { signal } = new AbortController();

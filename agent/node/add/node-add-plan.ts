@@ -7,10 +7,10 @@ import { checkApi, checkNodes } from '../../../installer/steps/check-kubernetes.
 import { checkMachineHealth } from '../../../installer/steps/check-machine-health.ts';
 import { installMachine } from '../../../installer/steps/install-machine.ts';
 import { writeAccessFile } from '../../../installer/steps/write-access-file.ts';
-import { installStepId } from '../../../rack/memory/machine-past.ts';
-import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
-import { checkVolumesAfterInstall } from '../../disruption/volumes/volumes-after-return.ts';
-import { waitForVotingMember } from '../../etcd/member/join-member.ts';
+import { installStepId } from '../../../rack/memory/machine-history.ts';
+import { etcdHealthGate } from '../../disruption/gates/etcd-health-gate.ts';
+import { checkVolumesAfterInstall } from '../../disruption/volumes/check-volumes-after-reboot.ts';
+import { waitForVotingMember } from '../../etcd/member/wait-for-voting-member.ts';
 
 /** Splits the control planes into existing and joining ones, and provides the etcd health gate. */
 const etcdOf = ({ spec, machine, etcdCluster }: InstallDeps, added: readonly MachineSpec[]) => {

@@ -5,7 +5,7 @@ import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
-import { powerOffStep } from '../../../rack/power/switch-off.ts';
+import { powerOffStep } from '../../../rack/power/power-off.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 
 /**

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { pass } from '../../../core/plan/gate.ts';
 import { done } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
+import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import type { MachinePower, PowerState } from '../../../pxe/index.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';

@@ -2,13 +2,13 @@ import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
-import { type BackupStepOptions, backupStep } from '../../etcd/backup/back-up-first.ts';
+import { type BackupStepOptions, backupStep } from '../../etcd/backup/backup-step.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { deleteNode } from '../reset/leave-kubernetes.ts';
+import { type ConfirmUnreachableOptions, confirmUnreachable, stillUnreachableGate } from './confirm-unreachable.ts';
 import { otherMembersHealthyGate, quorumWithoutMemberGate } from './etcd-gates.ts';
 import type { Fence } from './fence.ts';
-import { quarantineMachine } from './note-removed.ts';
-import { type ConfirmUnreachableOptions, confirmUnreachable, stillUnreachableGate } from './prove-silent.ts';
+import { quarantineMachine } from './quarantine-machine.ts';
 
 export interface RemoveDeadDeps {
   readonly entry: MachineSpec;

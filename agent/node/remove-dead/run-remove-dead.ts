@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
@@ -12,9 +12,9 @@ import { isKubernetesReachable, removalOutcome } from '../../disruption/without-
 import type { ResetOptions } from '../reset/run-reset.ts';
 import { otherMembersHealthyGate } from './etcd-gates.ts';
 import { findFence } from './fence.ts';
-import { removalBlocked } from './not-now.ts';
+import { removalBlocked } from './removal-blocked.ts';
+import { removeDeadDeps } from './remove-dead-deps.ts';
 import { removeDeadPlan } from './remove-dead-plan.ts';
-import { removeDeadDeps } from './remove-dead-site.ts';
 
 /**
  * Removes a permanently dead machine from the cluster, after which it can be deleted from the rack file. Never throws.

@@ -3,7 +3,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { describeEvacuation, evacuationBlockers } from './judge-copies.ts';
+import { describeEvacuation, evacuationBlockers } from './replica-blockers.ts';
 
 const replicasLeft = defineFault<{ name: string; reasons: readonly string[] }>('agent/copies-left', {
   kind: 'operator',

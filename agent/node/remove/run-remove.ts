@@ -2,26 +2,26 @@ import { readStorage } from '../../../cluster/index.ts';
 import { type ExitCode, faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import type { OpenRack, RackPorts } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { drainNode } from '../../disruption/drain/drain-node.ts';
-import { backupStep } from '../../etcd/backup/back-up-first.ts';
-import { backupDeps } from '../../etcd/backup/backup-site.ts';
+import { backupDeps } from '../../etcd/backup/backup-deps.ts';
+import { backupStep } from '../../etcd/backup/backup-step.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
-import { isOtherMachine } from '../replace/judge-slot.ts';
+import { isOtherMachine } from '../replace/needs-removal.ts';
 import { isRemoved, slotOf } from '../replace/slot-of.ts';
 import { cordonNode } from '../reset/leave-kubernetes.ts';
 import { proposeReset, type ResetOptions, resetSteps } from '../reset/run-reset.ts';
 import { evacuateNode } from './evacuate-node.ts';
-import { removeTalosconfigEndpoint } from './forget-endpoint.ts';
-import { removeFromLinstor } from './forget-storage.ts';
-import { nodeLostBlockers } from './judge-copies.ts';
-import { dataLeftBehind, evacuatedGate, readUnmovable } from './left-behind.ts';
+import { removeFromLinstor } from './remove-from-linstor.ts';
+import { removeTalosconfigEndpoint } from './remove-talosconfig-endpoint.ts';
+import { nodeLostBlockers } from './replica-blockers.ts';
+import { dataLeftBehind, evacuatedGate, readUnmovable } from './unmovable-data.ts';
 
 /**
  * Permanently removes a machine from etcd, Kubernetes, LINSTOR and the talosconfig, after which it can be deleted from

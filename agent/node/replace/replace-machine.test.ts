@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
-import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
+import { withDeadWorker } from '../../../test/fakes/cluster/with-dead-worker.ts';
 import { leaveCluster } from '../remove/run-remove.ts';
 import { vacateSlot } from './replace-machine.ts';
 

@@ -1,17 +1,17 @@
 import { defineFault } from '../../../core/fault.ts';
 import { checkPlan } from '../../../core/plan/check-plan.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
 import { type AddPolicy, proposeNodeAdd } from '../add/run-node-add.ts';
-import { removeFromLinstor } from '../remove/forget-storage.ts';
+import { removeFromLinstor } from '../remove/remove-from-linstor.ts';
+import { removeDeadDeps } from '../remove-dead/remove-dead-deps.ts';
 import { removeDeadPlan } from '../remove-dead/remove-dead-plan.ts';
-import { removeDeadDeps } from '../remove-dead/remove-dead-site.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
-import { isOtherMachine, needsRemoval } from './judge-slot.ts';
+import { isOtherMachine, needsRemoval } from './needs-removal.ts';
 import { isRemoved, slotOf } from './slot-of.ts';
 
 export interface ReplacePolicy extends AddPolicy {

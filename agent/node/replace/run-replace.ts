@@ -1,5 +1,5 @@
 import type { ExitCode } from '../../../core/fault.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { isImmutableSetting } from '../../../rack/memory/check-settings.ts';
 import type { RackPorts } from '../../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';

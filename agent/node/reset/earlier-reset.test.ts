@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StepHistory } from '../../../core/plan/step.ts';
-import { decodeMachineHistory } from '../../../rack/memory/machine-past.ts';
+import { decodeMachineHistory } from '../../../rack/memory/machine-history.ts';
 import { classifyEarlierReset } from './earlier-reset.ts';
 
 const never: StepHistory = { uncertain: false, confirmed: false };

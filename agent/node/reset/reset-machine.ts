@@ -3,9 +3,9 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
-import { type DiskId, idOf } from '../../../rack/machines/choosing/resolve-disk.ts';
-import { decodeMachineHistory, encodeMachineSnapshot, resetStepId } from '../../../rack/memory/machine-past.ts';
+import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
+import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
+import { decodeMachineHistory, encodeMachineSnapshot, resetStepId } from '../../../rack/memory/machine-history.ts';
 import { drbdDevices, unprobedDrbdCandidate } from '../../disruption/gates/drbd-devices.ts';
 
 const resetFailed = defineFault<{ name: string; stage: string }>('installer/reset-failed', {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
+import { resetDeps } from './reset-deps.ts';
 import { systemDiskId } from './reset-machine.ts';
 import { resetPlan } from './reset-plan.ts';
-import { resetDeps } from './reset-site.ts';
 
 it.each([
   ['after a backup if etcd is reachable', 0, [0]],

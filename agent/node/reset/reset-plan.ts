@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { drainNode } from '../../disruption/drain/drain-node.ts';
-import { type BackupStepOptions, backupStep } from '../../etcd/backup/back-up-first.ts';
+import { type BackupStepOptions, backupStep } from '../../etcd/backup/backup-step.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { cordonNode, deleteNode } from './leave-kubernetes.ts';
 import { type ResetMachine, resetMachine } from './reset-machine.ts';

@@ -5,21 +5,21 @@ import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { resolveMachine } from '../../../rack/machines/choosing/resolve-machines.ts';
-import { resetStepId } from '../../../rack/memory/machine-past.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import { resolveMachine } from '../../../rack/machines/matching/resolve-machines.ts';
+import { resetStepId } from '../../../rack/memory/machine-history.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { type DisksToWrite, viewPlan } from '../../../rack/run/view-plan.ts';
-import type { DisruptionPolicy } from '../../disruption/gates/allowances.ts';
+import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
 import { isKubernetesReachable, removalOutcome } from '../../disruption/without-kubernetes.ts';
 import { classifyEarlierReset } from './earlier-reset.ts';
+import { resetDeps } from './reset-deps.ts';
 import { systemDiskId } from './reset-machine.ts';
 import { resetPlan } from './reset-plan.ts';
-import { resetDeps } from './reset-site.ts';
 
 export interface ResetOptions extends RackOptions, Partial<Pick<DisruptionPolicy, 'offlineBecause'>> {
   /** The machine's name in the rack file. */

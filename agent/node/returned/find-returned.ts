@@ -3,7 +3,7 @@ import { isSameUuid } from '../../../core/values/smbios-uuid.ts';
 import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { notEtcdMemberGate } from '../../disruption/gates/no-member-gate.ts';
+import { notEtcdMemberGate } from '../../disruption/gates/not-etcd-member-gate.ts';
 import type { NodeFacts } from '../../status/cluster-facts.ts';
 
 /** A removed machine that is running from its old disk. */

@@ -1,7 +1,7 @@
 import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
 import type { Plan } from '../../../core/plan/step.ts';
-import { installStepId } from '../../../rack/memory/machine-past.ts';
+import { installStepId } from '../../../rack/memory/machine-history.ts';
 import type { RemovedMachine } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { findRunningAddress } from './find-returned.ts';

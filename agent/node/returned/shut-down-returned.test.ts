@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
-import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/mortal/mortal-rack.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
 import { vacateSlot } from '../replace/replace-machine.ts';
 import { findReturned, type ReturnedMachine } from './find-returned.ts';
 import { shutDownReturned } from './shut-down-returned.ts';

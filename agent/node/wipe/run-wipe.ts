@@ -1,8 +1,8 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import type { DiskId } from '../../../rack/machines/choosing/resolve-disk.ts';
+import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
 import { recordedDisks } from '../../../test/recorded/recorded-disks.ts';
 import { wipeMachine } from './wipe-machine.ts';
 

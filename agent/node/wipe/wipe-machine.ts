@@ -4,9 +4,9 @@ import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/s
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { diskChanged } from '../../../installer/steps/installer-faults.ts';
-import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
-import { type DiskId, idOf } from '../../../rack/machines/choosing/resolve-disk.ts';
 import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
+import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
+import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
 
 const runsFromDisk = defineFault<{ name: string; stage: string }>('installer/wipe-of-running', {
   kind: 'operator',

@@ -7,10 +7,10 @@ import { plural } from '../../../core/values/plural.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { powerOffStep } from '../../../rack/power/switch-off.ts';
-import { powerOnStep } from '../../../rack/power/switch-on.ts';
+import { powerOffStep } from '../../../rack/power/power-off.ts';
+import { powerOnStep } from '../../../rack/power/power-on.ts';
 import { cordonNode, uncordonNode } from '../../disruption/cordon.ts';
-import { waitForReplicas } from '../../disruption/volumes/volumes-whole.ts';
+import { waitForReplicas } from '../../disruption/volumes/wait-for-replicas.ts';
 import { releaseVolumes } from './release-volumes.ts';
 
 export interface SwitchedMachine {

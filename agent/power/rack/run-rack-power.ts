@@ -1,18 +1,18 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { requirePowerControl } from '../../../rack/power/ensure-switched.ts';
+import { requirePowerControl } from '../../../rack/power/require-power-control.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { mayHaveVolumes } from '../../disruption/volumes/volumes-after-return.ts';
-import { waitForReplicas } from '../../disruption/volumes/volumes-whole.ts';
+import { mayHaveVolumes } from '../../disruption/volumes/check-volumes-after-reboot.ts';
+import { waitForReplicas } from '../../disruption/volumes/wait-for-replicas.ts';
 import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
-import { backupStep } from '../../etcd/backup/back-up-first.ts';
-import { backupDeps } from '../../etcd/backup/backup-site.ts';
-import { removedMachineFor } from '../../node/returned/removed-meant-by.ts';
-import { isQuiesced } from './is-quiet.ts';
+import { backupDeps } from '../../etcd/backup/backup-deps.ts';
+import { backupStep } from '../../etcd/backup/backup-step.ts';
+import { removedMachineFor } from '../../node/returned/removed-machine-for.ts';
+import { isQuiesced } from './is-quiesced.ts';
 import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
 
 export interface RackPowerOptions extends RackOptions {

@@ -3,10 +3,10 @@ import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/s
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import type { FindMachine } from '../../../rack/machines/choosing/find-machine.ts';
+import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
 import { readBootEntries } from '../../../talos/index.ts';
 import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
-import type { ShutdownState } from '../../disruption/gates/going-down-gates.ts';
+import type { ShutdownState } from '../../disruption/gates/shutdown-gates.ts';
 import { ensureSameMachine } from '../../etcd/member/ensure-same-machine.ts';
 import { wipeEtcd } from '../../etcd/member/wipe-etcd.ts';
 

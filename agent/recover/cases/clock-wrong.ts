@@ -2,18 +2,18 @@ import { faultFrom } from '../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { queryAny } from '../../../rack/access/ask-any.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { configRecorder } from '../../../rack/memory/config-keeper.ts';
+import { queryAny } from '../../../rack/access/query-any.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import { configRecorder } from '../../../rack/memory/config-recorder.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { type MachineStage, readStage, withTimeServers } from '../../../talos/index.ts';
 import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
-import { readConfig } from '../../status/drift/read-running.ts';
+import { readConfig } from '../../status/drift/read-config.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { perMachineCase } from './ailment.ts';
-import { manualRecovery } from './by-hand.ts';
+import { manualRecovery } from './manual-recovery.ts';
+import { perMachineCase } from './per-machine-case.ts';
 
 const unmetTimeCondition = (stage: MachineStage | undefined) =>
   stage?.unmetConditions.find((condition) => /^time\b/.test(condition));

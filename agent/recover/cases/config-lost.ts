@@ -1,26 +1,26 @@
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import { inSequence } from '../../../core/plan/in-sequence.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { backupStep } from '../../etcd/backup/backup-step.ts';
 import { leaveEtcd } from '../../etcd/member/leave-etcd.ts';
-import { forgetInstall } from '../../node/add/forget-install.ts';
-import { withoutClusterConfirmation } from '../../node/add/machines-only.ts';
+import { forgetInstall } from '../../node/add/clear-install-record.ts';
 import { type AddPolicy, proposeNodeAdd } from '../../node/add/run-node-add.ts';
-import { isOtherMachine } from '../../node/replace/judge-slot.ts';
+import { withoutClusterConfirmation } from '../../node/add/without-cluster-confirmation.ts';
+import { isOtherMachine } from '../../node/replace/needs-removal.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
 import { slotOf } from '../../node/replace/slot-of.ts';
 import { deleteNode } from '../../node/reset/leave-kubernetes.ts';
-import { resetDeps } from '../../node/reset/reset-site.ts';
+import { resetDeps } from '../../node/reset/reset-deps.ts';
 import { proposeWipe } from '../../node/wipe/run-wipe.ts';
 import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { perMachineCase } from './ailment.ts';
+import { perMachineCase } from './per-machine-case.ts';
 
 /** An installed machine is in maintenance mode. It is removed from the cluster and then installed like a new one. */
 export const configLost = (role: MachineFacts['role']): RecoveryCase =>

@@ -1,6 +1,6 @@
 import { plural } from '../../../core/values/plural.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
-import { withoutClusterConfirmation } from '../../node/add/machines-only.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import { withoutClusterConfirmation } from '../../node/add/without-cluster-confirmation.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
 import { isNoResponse, responseOf } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';

@@ -2,7 +2,7 @@ import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { shutDownReturned } from '../../node/returned/shut-down-returned.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { manualRecovery } from './by-hand.ts';
+import { manualRecovery } from './manual-recovery.ts';
 
 /** A removed machine has booted from its old disk. Its responses would be mistaken for those of its replacement. */
 export const removedReturned: RecoveryCase = {

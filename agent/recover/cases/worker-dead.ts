@@ -1,11 +1,11 @@
 import { plural } from '../../../core/values/plural.ts';
-import { ensureMachine } from '../../../rack/machines/choosing/ensure-machine.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { isNoResponse, responseOf } from '../../status/cluster-facts.ts';
-import { replicateElsewhere } from '../out-of-service/copy-elsewhere.ts';
 import { proposeInService, proposeOutOfService } from '../out-of-service/propose-service.ts';
+import { replicateElsewhere } from '../out-of-service/replicate-elsewhere.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
-import { perMachineCase } from './ailment.ts';
+import { perMachineCase } from './per-machine-case.ts';
 
 /**
  * A worker is unreachable for both Rackwright and Kubernetes. Decided by evidence, not by a timer: if its kubelet still

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { isOutOfService } from '../../../cluster/index.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
-import type { InMemoryCommand } from '../../../test/fakes/mortal/mortal-rack.ts';
-import { withDeadWorker } from '../../../test/fakes/mortal/with-dead-worker.ts';
+import type { InMemoryCommand } from '../../../test/fakes/cluster/in-memory-rack.ts';
+import { withDeadWorker } from '../../../test/fakes/cluster/with-dead-worker.ts';
 import { leaveCluster } from '../../node/remove/run-remove.ts';
 import { proposeOutOfService } from './propose-service.ts';
 

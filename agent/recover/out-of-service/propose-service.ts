@@ -6,11 +6,11 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { checkVolumesAfterReboot } from '../../disruption/volumes/volumes-after-return.ts';
-import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
+import { backupStep } from '../../etcd/backup/backup-step.ts';
+import { confirmUnreachable, stillUnreachableGate } from '../../node/remove-dead/confirm-unreachable.ts';
 import { findFence } from '../../node/remove-dead/fence.ts';
-import { confirmUnreachable, stillUnreachableGate } from '../../node/remove-dead/prove-silent.ts';
-import { removeDeadDeps } from '../../node/remove-dead/remove-dead-site.ts';
+import { removeDeadDeps } from '../../node/remove-dead/remove-dead-deps.ts';
 import { putBackInService, recordedBootId, takeOutOfService, waitForVolumesDetached } from './take-out-of-service.ts';
 
 interface ServicePolicy {

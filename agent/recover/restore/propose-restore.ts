@@ -8,12 +8,12 @@ import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { findFence } from '../../node/remove-dead/fence.ts';
 import { isRemoved } from '../../node/replace/slot-of.ts';
+import type { ControlPlaneStates } from './classify-control-planes.ts';
+import { confirmLeaderless } from './confirm-leaderless.ts';
+import { leaderlessGate, type RestoreInputs, restoreDeps } from './restore-deps.ts';
 import { restorePlan } from './restore-plan.ts';
-import { leaderlessGate, type RestoreInputs, restoreDeps } from './restore-site.ts';
-import type { ControlPlaneStates } from './sort-by-life.ts';
-import { findRestoreSource } from './source/find-source.ts';
-import { describeDataLoss } from './source/what-is-lost.ts';
-import { confirmLeaderless } from './stay-leaderless.ts';
+import { describeDataLoss } from './source/describe-data-loss.ts';
+import { findRestoreSource } from './source/find-restore-source.ts';
 
 type Survivors = Pick<RestoreInputs, 'living'> & Pick<ControlPlaneStates, 'dead'>;
 

@@ -2,7 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { EtcdView } from '../../../rack/access/ask-etcd.ts';
+import type { EtcdView } from '../../../rack/access/etcd-state.ts';
 import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
 
 const restoreStartedElsewhere = defineFault<{ told: string; name: string }>('agent/restore-begun-elsewhere', {

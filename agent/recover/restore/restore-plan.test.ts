@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
+import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
-import { type EtcdData, wipeEtcdStep } from './empty-etcd.ts';
+import { confirmLeaderless } from './confirm-leaderless.ts';
+import { leaderlessGate } from './restore-deps.ts';
 import { restoreEtcd } from './restore-etcd.ts';
 import { restorePlan } from './restore-plan.ts';
-import { leaderlessGate } from './restore-site.ts';
-import { confirmLeaderless } from './stay-leaderless.ts';
+import { type EtcdData, wipeEtcdStep } from './wipe-etcd-step.ts';
 
 const [cp1, cp2, cp3] = healthySpec.machines as readonly [never, never, never];
 const { signal } = new AbortController();

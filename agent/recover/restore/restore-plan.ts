@@ -4,13 +4,13 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
-import { waitForVotingMember } from '../../etcd/member/join-member.ts';
+import { waitForVotingMember } from '../../etcd/member/wait-for-voting-member.ts';
+import { type ConfirmUnreachableOptions, confirmUnreachable } from '../../node/remove-dead/confirm-unreachable.ts';
 import type { Fence } from '../../node/remove-dead/fence.ts';
-import { quarantineMachine } from '../../node/remove-dead/note-removed.ts';
-import { type ConfirmUnreachableOptions, confirmUnreachable } from '../../node/remove-dead/prove-silent.ts';
-import { pauseControllers, resumeControllers } from './controllers/hold-controllers.ts';
-import { type WipeEtcdStepOptions, wipeEtcdStep } from './empty-etcd.ts';
+import { quarantineMachine } from '../../node/remove-dead/quarantine-machine.ts';
+import { pauseControllers, resumeControllers } from './controllers/pause-controllers.ts';
 import { type RestoreEtcd, restoreEtcd } from './restore-etcd.ts';
+import { type WipeEtcdStepOptions, wipeEtcdStep } from './wipe-etcd-step.ts';
 
 export interface RestoreDeps {
   /** etcd is bootstrapped on the first; the others join it. */

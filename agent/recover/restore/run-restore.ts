@@ -3,9 +3,9 @@ import { runProposal } from '../../../rack/run/operate.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import type { AddPolicy } from '../../node/add/run-node-add.ts';
 import { isRemoved } from '../../node/replace/slot-of.ts';
-import { installReplacement, noControlPlaneReachable } from './install-successor.ts';
+import { classifyControlPlanes } from './classify-control-planes.ts';
+import { installReplacement, noControlPlaneReachable } from './install-replacement.ts';
 import { proposeRestOfRestore, proposeRestore } from './propose-restore.ts';
-import { classifyControlPlanes } from './sort-by-life.ts';
 
 /**
  * Restores etcd from a backup, resuming an earlier run if there is one. Installs a new machine first if no control

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { disk, healthySpec, observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
+import { disk, healthySpec, observationOf } from '../../../installer/preflight/testing/healthy-rack.ts';
 import { contractOf, digestConfig, renderMachineConfig } from '../../../talos/index.ts';
 import { fakeSecrets as secrets } from '../../../talos/testing/fake-secrets.ts';
 import { trueRandom as random } from '../../../talos/testing/true-random.ts';

@@ -1,8 +1,8 @@
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { resolveLinks } from '../../../rack/machines/choosing/choose-link.ts';
-import { renderDisk, resolveDisk } from '../../../rack/machines/choosing/resolve-disk.ts';
+import { renderDisk, resolveDisk } from '../../../rack/machines/matching/resolve-disk.ts';
+import { resolveLinks } from '../../../rack/machines/matching/resolve-links.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
 import { isChangedElsewhere, type SentConfig } from '../../../rack/memory/sent-config.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Disk, TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { type DiskId, idOf, storageDisks } from '../../../rack/machines/choosing/resolve-disk.ts';
-import { renderDiskSelector } from '../../../rack/machines/explain-misfit.ts';
+import { renderDiskSelector } from '../../../rack/machines/explain-disk-mismatch.ts';
+import { type DiskId, idOf, storageDisks } from '../../../rack/machines/matching/resolve-disk.ts';
 
 export interface DiskObservation {
   readonly talos: TalosObservation;

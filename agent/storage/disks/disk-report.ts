@@ -1,7 +1,7 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../../core/values/plural.ts';
-import type { NodeAgentClient } from '../node-agent/node-agent.ts';
+import type { NodeAgentClient } from '../node-agent/node-agent-client.ts';
 
 /** The health of one disk, of a machine's memory, or of a node agent that did not respond. */
 export interface DiskLine {

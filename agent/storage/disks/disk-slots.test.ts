@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Disk } from '../../../core/machines/machine.ts';
-import { resolveDisk } from '../../../rack/machines/choosing/resolve-disk.ts';
+import { resolveDisk } from '../../../rack/machines/matching/resolve-disk.ts';
 import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { storageApply } from '../pools/run-storage-apply.ts';
 

@@ -1,6 +1,6 @@
 import { type PoolSpec, poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { storageDisks } from '../../../rack/machines/choosing/resolve-disk.ts';
+import { storageDisks } from '../../../rack/machines/matching/resolve-disk.ts';
 import { type DataDisks, type DiskObservation, resolveDataDisks } from './data-disks.ts';
 
 /** Resolves the disks of one pool. Refuses disks that also match another pool, and a wrong disk count for a mirror. */

@@ -9,10 +9,10 @@ import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
-import { nodeAgentClient } from '../node-agent/node-agent.ts';
+import { nodeAgentClient } from '../node-agent/node-agent-client.ts';
 import { disksInUse, noDataDisks } from './disk-faults.ts';
-import { diskInspector } from './look-at-disks.ts';
-import { type DiskContentsResult, type NonEmptyDataDisk, readDiskContents } from './read-held-disks.ts';
+import { diskInspector } from './inspect-disks.ts';
+import { type DiskContentsResult, type NonEmptyDataDisk, readDiskContents } from './read-disk-contents.ts';
 import { type PlannedDisks, viewDataDisks } from './view-data-disks.ts';
 import { type WipeDisksOptions, wipeDisks } from './wipe-disks.ts';
 

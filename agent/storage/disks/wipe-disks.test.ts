@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
-import { inspectNodeDisks, wipeNodeDisks } from '../../../node-agent/emptying/empty-disks.ts';
+import { inspectNodeDisks, wipeNodeDisks } from '../../../node-agent/wipe/wipe-disks.ts';
 import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
 import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import type { Signature } from '../../../simulator/scenario.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
-import type { MachineDiskObservation } from './look-at-disks.ts';
-import { readDiskContents } from './read-held-disks.ts';
+import type { MachineDiskObservation } from './inspect-disks.ts';
+import { readDiskContents } from './read-disk-contents.ts';
 import { wipeDisks } from './wipe-disks.ts';
 
 const entry = { name: 'n1', role: 'worker', address: '10.0.0.1', disk: {}, storage: [{ serial: 'OLD' }] } as const;

@@ -2,10 +2,10 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import type { NodeAgentClient } from '../node-agent/node-agent.ts';
+import type { NodeAgentClient } from '../node-agent/node-agent-client.ts';
 import { disksInUse, disksNotWiped, unapprovedDiskContents } from './disk-faults.ts';
-import type { MachineDiskObservation } from './look-at-disks.ts';
-import { diskNameOf, type NonEmptyDataDisk, readDiskContents } from './read-held-disks.ts';
+import type { MachineDiskObservation } from './inspect-disks.ts';
+import { diskNameOf, type NonEmptyDataDisk, readDiskContents } from './read-disk-contents.ts';
 
 export interface WipeDisksOptions {
   readonly entry: MachineSpec;

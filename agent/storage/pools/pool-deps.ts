@@ -2,13 +2,13 @@ import { type LinstorRequest, linstorRequests, sendToLinstor } from '../../../cl
 import { vdevsOf } from '../../../core/storage/vdevs.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { DataDisk } from '../disks/data-disks.ts';
-import { diskInspector } from '../disks/look-at-disks.ts';
+import { diskInspector } from '../disks/inspect-disks.ts';
 import { resolvePoolDisks } from '../disks/pool-disks.ts';
-import { diskNameOf } from '../disks/read-held-disks.ts';
-import type { NodeAgentClient } from '../node-agent/node-agent.ts';
+import { diskNameOf } from '../disks/read-disk-contents.ts';
+import type { NodeAgentClient } from '../node-agent/node-agent-client.ts';
 import { noLinstor } from '../read-storage-report.ts';
+import type { CreatePoolOptions } from './create-pool.ts';
 import { type MachinePool, nodePoolOf } from './machine-pool.ts';
-import type { CreatePoolOptions } from './make-pool.ts';
 import { poolNotCreated } from './pool-faults.ts';
 
 /** Whether the node agent creates the pool. LINSTOR creates all that it can, so that most racks need no node agent. */

@@ -1,15 +1,15 @@
 import type { DesiredReplicas, StorageReading } from '../../../cluster/index.ts';
 import { blocked, done, type Plan, type Step, todo } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-troubles.ts';
+import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-problems.ts';
 import { storageReport } from '../storage-report.ts';
-import { waitForHealthyVolume } from './await-whole.ts';
-import { queryDrbdState } from './hear-ends.ts';
-import { reconnectReplicasStep, restartStalledResyncStep, type Volume } from './link-steps.ts';
-import { isDetached, planReplicas, type ReplicaChange } from './plan-copies.ts';
-import { type DrbdStateByNode, describeSides, planConnect, planDiscard } from './plan-links.ts';
+import { reconnectReplicasStep, restartStalledResyncStep, type Volume } from './connection-steps.ts';
+import { type DrbdStateByNode, describeSides, planConnect, planDiscard } from './plan-connections.ts';
+import { isDetached, planReplicas, type ReplicaChange } from './plan-replicas.ts';
+import { queryDrbdState } from './query-drbd-state.ts';
 import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused } from './repair-faults.ts';
+import { waitForHealthyVolume } from './wait-for-volume.ts';
 
 export interface Repairs {
   readonly plan: Plan;

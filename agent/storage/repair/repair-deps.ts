@@ -1,7 +1,7 @@
 import { type LinstorRequest, type StorageReading, sendToLinstor } from '../../../cluster/index.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { type NodeAgentClient, nodeAgentClient } from '../node-agent/node-agent.ts';
+import { type NodeAgentClient, nodeAgentClient } from '../node-agent/node-agent-client.ts';
 import { requireStorageReading } from '../read-storage-report.ts';
 
 export interface RepairDeps {

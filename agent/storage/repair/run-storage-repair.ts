@@ -7,8 +7,8 @@ import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-ra
 import { runProposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import { removePoolSteps } from './give-up-pool.ts';
 import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
+import { removePoolSteps } from './remove-pool.ts';
 import { repairDeps } from './repair-deps.ts';
 import { storageNotRepaired } from './repair-faults.ts';
 

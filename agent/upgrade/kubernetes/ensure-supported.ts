@@ -6,7 +6,7 @@ import {
   supportedTalosMinors,
 } from '../../../core/rack-spec/supported-versions.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { minorNumber } from '../talos/release/talos-age.ts';
+import { minorNumber } from '../talos/release/talos-version.ts';
 import type { RunningComponent } from './version-skew.ts';
 
 const unsupportedKubernetes = defineFault<{ name: string; talos: string; to: string; allowed: string }>(

@@ -4,14 +4,14 @@ import { pass } from '../../../core/plan/gate.ts';
 import { done } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { parseWindow } from '../../../core/values/time-window.ts';
-import { observationOf } from '../../../installer/checks/testing/healthy-rack.ts';
+import { observationOf } from '../../../installer/preflight/testing/healthy-rack.ts';
 import { renderMachineConfig, type TalosClient } from '../../../talos/index.ts';
 import { exampleRequest, exampleSpec } from '../../../talos/testing/example-request.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
+import type { KubernetesDeps } from './kubernetes-deps.ts';
 import { kubernetesPlan } from './kubernetes-plan.ts';
-import type { KubernetesDeps } from './kubernetes-site.ts';
 
 const spec = exampleSpec();
 const [controlPlane, worker] = spec.machines;

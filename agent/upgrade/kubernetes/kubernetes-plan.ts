@@ -2,20 +2,25 @@ import type { Gate } from '../../../core/plan/gate.ts';
 import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ComponentImages } from '../../../talos/index.ts';
-import { etcdHealthGate } from '../../disruption/gates/etcd-health.ts';
-import { nodesReadyGate } from '../../disruption/gates/workloads/neighbours-gate.ts';
+import { etcdHealthGate } from '../../disruption/gates/etcd-health-gate.ts';
+import { nodesReadyGate } from '../../disruption/gates/workloads/nodes-ready-gate.ts';
 import { waitHealthy } from '../../disruption/wait-healthy.ts';
-import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { backupStep } from '../../etcd/backup/backup-step.ts';
 import { soakSteps, windowSteps } from '../talos/upgrade-plan.ts';
 import type { KubernetesPolicy } from '../upgrade-policy.ts';
-import { syncManifests } from './bring-manifests.ts';
-import { deprecatedApisGate } from './deprecated-gate.ts';
-import { prePullImages } from './fetch-images.ts';
-import { componentStepId, controlPlaneComponents, type KubernetesComponent, releaseOf } from './kubernetes-part.ts';
-import type { KubernetesDeps } from './kubernetes-site.ts';
-import { peersReadyGate } from './others-gate.ts';
-import { type ComponentUpgrade, upgradeComponent } from './raise-part.ts';
+import { deprecatedApisGate } from './deprecated-apis-gate.ts';
+import {
+  componentStepId,
+  controlPlaneComponents,
+  type KubernetesComponent,
+  releaseOf,
+} from './kubernetes-component.ts';
+import type { KubernetesDeps } from './kubernetes-deps.ts';
+import { peersReadyGate } from './peers-ready-gate.ts';
+import { prePullImages } from './pre-pull-images.ts';
 import { skewGate } from './skew-gate.ts';
+import { syncManifests } from './sync-manifests.ts';
+import { type ComponentUpgrade, upgradeComponent } from './upgrade-component.ts';
 
 /** A machine and the target images of its outdated components. */
 export interface KubernetesTarget {

@@ -2,7 +2,7 @@ import { kubeletVersion } from '../../../cluster/index.ts';
 import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import { queryApiServers } from './ask-api-servers.ts';
+import { queryApiServers } from './query-api-servers.ts';
 import { type RunningVersions, skewViolation } from './version-skew.ts';
 
 /** Reads the version of every reachable API server, each at its own address, and of every kubelet. */

@@ -1,5 +1,5 @@
 import { defineFault } from '../../../core/fault.ts';
-import { minorNumber } from '../talos/release/talos-age.ts';
+import { minorNumber } from '../talos/release/talos-version.ts';
 
 /** The version that a component on a machine reports. */
 export interface RunningComponent {

@@ -1,10 +1,10 @@
-import { machineFinder } from '../../../rack/machines/choosing/find-machine.ts';
+import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import { runsTarget, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
 import { estimatePlan } from '../../../rack/run/estimate-steps.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
-import type { ObservedMachine } from './look-at-systems.ts';
+import type { ObservedMachine } from './inspect-machines.ts';
 import { stagePlan } from './upgrade-plan.ts';
 
 /**

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../cluster/index.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { evaluateGates, wait } from '../../../core/plan/gate.ts';
-import { groupGateResults } from '../../../core/plan/survey-gates.ts';
-import { observationOf, healthySpec as spec } from '../../../installer/checks/testing/healthy-rack.ts';
+import { groupGateResults } from '../../../core/plan/preview-gates.ts';
+import { observationOf, healthySpec as spec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { clusterLock } from '../../../rack/access/cluster-lock.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
@@ -11,8 +11,8 @@ import type { BootEntries } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { upgradeFailedAnnotation } from '../../disruption/cordon.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
+import type { UpgradeDeps } from './upgrade-deps.ts';
 import { upgradePlan } from './upgrade-plan.ts';
-import type { UpgradeDeps } from './upgrade-site.ts';
 
 /** The state of a cluster right before cp-1 goes down for its upgrade. */
 interface World {

@@ -3,13 +3,13 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { type HealthDeps, waitHealthy } from '../../disruption/wait-healthy.ts';
-import { backupStep } from '../../etcd/backup/back-up-first.ts';
+import { backupStep } from '../../etcd/backup/backup-step.ts';
+import { waitForMaintenanceWindow } from '../rollout/maintenance-window.ts';
 import type { UpgradePace } from '../rollout/upgrade-pace.ts';
-import { waitForMaintenanceWindow } from '../rollout/wait-for-window.ts';
 import type { UpgradePolicy } from '../upgrade-policy.ts';
-import { upgradeStepsFor } from './machine-way.ts';
-import { prePullInstaller } from './steps/fetch-installer.ts';
-import type { UpgradeDeps } from './upgrade-site.ts';
+import { prePullInstaller } from './steps/pre-pull-installer.ts';
+import type { UpgradeDeps } from './upgrade-deps.ts';
+import { upgradeStepsFor } from './upgrade-steps.ts';
 
 /**
  * Plans a Talos upgrade, one batch at a time. First the installer is pre-pulled on all machines and etcd is backed up.

@@ -6,9 +6,9 @@ import type { ListOutput } from '../../session/parse-options.ts';
 import { findName } from '../../session/paths/find-state.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { identityPathOf, stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import type { World } from '../../session/world.ts';
 
 export interface CertsFlags {

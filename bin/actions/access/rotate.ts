@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { ensureClockSynchronized } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { ResetFlags } from '../node/reset.ts';
 
 export interface RotateFlags extends Omit<ResetFlags, 'dead'> {

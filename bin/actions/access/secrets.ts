@@ -3,9 +3,9 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { exportSecrets, importSecrets } from '../../../rack/index.ts';
 import { fileMissing } from '../../session/paths/file-missing.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
-import { storeRackSecret } from '../../session/rack/seal-for-rack.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
+import { storeRackSecret } from '../../session/rack/store-rack-secret.ts';
 import type { World } from '../../session/world.ts';
 
 export interface SecretsFlags {

@@ -5,7 +5,7 @@ import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
 import { findState } from '../../session/paths/find-state.ts';
 import { quoteArgument } from '../../session/printing/quote-argument.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { World } from '../../session/world.ts';
 import { statusJob } from '../inspect/status.ts';
 

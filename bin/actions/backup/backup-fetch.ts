@@ -1,9 +1,9 @@
 import { backupDirectoryIn, fetchBackup, rackBucket } from '../../../agent/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 const noBucket = defineFault<{ rack: string }>('bin/no-bucket', {

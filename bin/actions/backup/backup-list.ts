@@ -5,11 +5,11 @@ import { readIdentities } from '../../../rack/index.ts';
 import { printable, renderFault } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { memberNames } from '../../session/printing/member-names.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
-import { type LoadedRack, loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { type LoadedRack, loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface BackupListFlags {

@@ -4,10 +4,10 @@ import { accessFilesOf, clusterAccess, identityMissing, noSecrets, readIdentitie
 import { printable } from '../../../ui/index.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { memberNames } from '../../session/printing/member-names.ts';
 import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
-import { type LoadedRack, loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { type LoadedRack, loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface BackupFlags {

@@ -2,9 +2,9 @@ import { drillRestore, type LastDrill } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DrillFlags {

@@ -16,9 +16,9 @@ import {
 } from '../../../pxe/index.ts';
 import { type RackAssets, rackAssets } from '../../../rack/index.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface AssetFlags {

@@ -7,9 +7,9 @@ import { parseMac } from '../../../core/values/mac-address.ts';
 import { type Millis, millis } from '../../../core/values/millis.ts';
 import { printable, renderDocument } from '../../../ui/index.ts';
 import { findState } from '../../session/paths/find-state.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { parseEvents } from '../../session/printing/follow-events.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 

@@ -3,8 +3,8 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { defineFault } from '../../../core/fault.ts';
 import { parseIpv4, parseIpv4Subnet, subnetContains } from '../../../core/values/ipv4.ts';
 import { type DhcpServerKind, findLoaders, loaderNames, printDhcp } from '../../../pxe/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface PrintFlags {

@@ -8,9 +8,9 @@ import { placeholderRack, runDiscover } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
 import { assetCacheOf } from '../../session/paths/cache-paths.ts';
 import { identityPathOf, racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
+import type { LoadedRack } from '../../session/rack/load-rack.ts';
 import { newRackFile, type StarterFlags, starterOf } from '../../session/rack/new-rack-file.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
-import type { LoadedRack } from '../../session/rack/read-rack-place.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DiscoverFlags extends RackFlags, StarterFlags {

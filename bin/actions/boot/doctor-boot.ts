@@ -15,9 +15,9 @@ import {
 import { renderDocument, renderTable } from '../../../ui/index.ts';
 import { assetCacheOf } from '../../session/paths/cache-paths.ts';
 import { stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import { readHostFacts } from '../../session/read-host-facts.ts';
 import type { World } from '../../session/world.ts';
 

@@ -1,9 +1,9 @@
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { NetbootOnce } from '../../../pxe/index.ts';
 import { describeRemoval, rackMemory } from '../../../rack/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
 import type { World } from '../../session/world.ts';
 

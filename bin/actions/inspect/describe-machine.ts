@@ -1,8 +1,8 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { selectMachine } from '../../../rack/index.ts';
 import { renderDocument, describeMachine as renderMachine } from '../../../ui/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';

@@ -3,10 +3,10 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DiffFlags {

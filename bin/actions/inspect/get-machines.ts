@@ -1,11 +1,11 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineListReport } from '../../../core/machines/machine-report.ts';
-import { safeJson } from '../../../core/values/json-text.ts';
+import { safeJson } from '../../../core/values/safe-json.ts';
 import { printable, renderDocument, renderMachineTable } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { watchList } from '../../session/printing/look-again.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { watchList } from '../../session/printing/watch-list.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';

@@ -3,10 +3,10 @@ import type { StampedEvent } from '../../../core/event.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { parseEvents } from '../../session/printing/follow-events.ts';
-import { watchList } from '../../session/printing/look-again.ts';
 import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { watchList } from '../../session/printing/watch-list.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 

@@ -1,15 +1,15 @@
 import type { ExitCode } from '../../../core/fault.ts';
+import { readJournalText } from '../../../core/journal/end-marker.ts';
 import type { JournalEntry } from '../../../core/journal/journal.ts';
-import { readJournalText } from '../../../core/journal/journal-end.ts';
 import { journalBroken } from '../../../core/journal/journal-faults.ts';
 import { readJournal } from '../../../core/journal/read-journal.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { describeRecord, machinesOf, renderDocument } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { findState } from '../../session/paths/find-state.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
 import type { World } from '../../session/world.ts';
 

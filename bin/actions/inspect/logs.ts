@@ -2,9 +2,9 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
 import { LineSplitter } from '../../../talos/index.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface LogsFlags {

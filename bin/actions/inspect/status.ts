@@ -6,13 +6,13 @@ import { accessFilesOf } from '../../../rack/index.ts';
 import { renderStatus } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { watchList } from '../../session/printing/look-again.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
 import { quoteArgument } from '../../session/printing/quote-argument.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { watchList } from '../../session/printing/watch-list.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import { activeRunPid } from '../../session/rack/lock-rack.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StatusFlags {

@@ -2,12 +2,12 @@ import type { StampedEvent } from '../../../core/event.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { chooseRenderer, createRenderer } from '../../../ui/index.ts';
 import type { RackFacts } from '../../../ui/pages/index.ts';
-import { isInteractiveTerminal } from '../../session/is-person-there.ts';
-import { handleInterrupts } from '../../session/leave-on-interrupt.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
+import { handleInterrupts } from '../../session/handle-interrupts.ts';
+import { isInteractiveTerminal } from '../../session/is-interactive-terminal.ts';
 import { followEvents } from '../../session/printing/follow-events.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { type LoadedRack, loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { type LoadedRack, loadRack } from '../../session/rack/load-rack.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 
@@ -30,7 +30,7 @@ export const watch = (path: string, flags: WatchFlags, world: World): Promise<Ex
   });
 
 async function watchInTui(rackFile: string, place: LoadedRack, { state }: WatchFlags, world: World): Promise<ExitCode> {
-  const { showTui } = await import('../../screen/run-screen.ts');
+  const { showTui } = await import('../../tui/run-tui.ts');
   const { stateDirectory } = place;
   const rack = place.rackFile.spec.name;
   const chosen = { rack, rackFile, stateDirectory, ...(state === undefined ? {} : { state }) };

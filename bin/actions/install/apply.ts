@@ -5,7 +5,7 @@ import type { Millis } from '../../../core/values/millis.ts';
 import { type PlanFile, parsePlanFile, planMissing, runApply } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 import { type UpgradeFlags, upgradeOptionsFromFlags } from '../upgrade/upgrade.ts';
 
 export interface ApplyFlags extends RackFlags {

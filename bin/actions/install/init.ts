@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { readSeenMachines, renderStarter } from '../../../rack/index.ts';
 import { racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import { newRackFile, type StarterFlags, starterOf } from '../../session/rack/new-rack-file.ts';
 import type { World } from '../../session/world.ts';
 

@@ -4,7 +4,7 @@ import type { Millis } from '../../../core/values/millis.ts';
 import { runPlanInstall } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 
 export interface PlanFlags extends RackFlags {
   readonly out?: string;

@@ -1,6 +1,6 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { rackJsonSchema } from '../../../rack/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import type { World } from '../../session/world.ts';
 
 export const printSchema = (world: World): Promise<ExitCode> =>

@@ -6,7 +6,7 @@ import { parseRackFile } from '../../../rack/file/parse-rack-file.ts';
 import { isInstallable, promptRack, readSeenMachines, renderStarter, runWizard } from '../../../rack/index.ts';
 import { openDialogue } from '../../../ui/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import { newRackFile } from '../../session/rack/new-rack-file.ts';
 import { type DiscoverFlags, discover, provisionalRack, starterDefaults } from '../boot/discover.ts';
 

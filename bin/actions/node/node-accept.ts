@@ -4,11 +4,11 @@ import { Journal } from '../../../core/journal/journal.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { acceptMachine, rackMemory, readSeenMachines } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
-import { promptYesNo } from '../../session/ask-yes.ts';
 import { racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { promptYesNo } from '../../session/prompt-yes-no.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface AcceptFlags {

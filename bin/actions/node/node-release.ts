@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { describeRemoval, ensureMachine, rackMemory } from '../../../rack/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
 import type { World } from '../../session/world.ts';
 

@@ -1,7 +1,7 @@
 import { runRemove } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import { addOptionsFromFlags, type NodeAddFlags } from './node-add.ts';
 
 export const nodeRemove = (

@@ -3,7 +3,7 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 
 export interface ResetFlags extends RackFlags {
   readonly dead: boolean;

@@ -2,7 +2,7 @@ import { isCozystack, platformLayers } from '../../../cluster/index.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 /** Loads a rack file and a Kubernetes client for its cluster. Throws `bin/no-platform` if no platform is configured. */

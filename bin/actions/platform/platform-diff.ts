@@ -1,9 +1,9 @@
 import { diffPlatform, type PlatformDifference } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import type { World } from '../../session/world.ts';
 import { openPlatform } from './open-platform.ts';
 

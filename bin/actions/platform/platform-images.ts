@@ -3,8 +3,8 @@ import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { resolveDigest } from '../../../installer/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
 import type { World } from '../../session/world.ts';
 import { readArtifacts } from './read-artifacts.ts';
 

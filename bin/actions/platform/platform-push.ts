@@ -3,14 +3,14 @@ import { platformLayers } from '../../../cluster/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
-import { lacksResource } from '../../session/hint-at-resources.ts';
+import { lacksResource } from '../../session/kustomization-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import { registryLogin } from '../../session/registry-login.ts';
 import type { World } from '../../session/world.ts';
-import { folderNotPushable, readUserManifests } from './read-own-files.ts';
+import { folderNotPushable, readUserManifests } from './read-user-manifests.ts';
 
 const noRegistry = defineFault<{ path: string }>('bin/no-registry', {
   kind: 'operator',

@@ -2,11 +2,11 @@ import { dirname, join, resolve } from 'node:path';
 import { chartsFolder, renderTree } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
-import { warnIfNotInKustomization } from '../../session/hint-at-resources.ts';
+import { warnIfNotInKustomization } from '../../session/kustomization-resources.ts';
 import { noPlatform } from '../../session/no-platform.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface RenderFlags {

@@ -1,9 +1,9 @@
 import { formatLayerStatus, type LayerState, readPlatform } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { watchList } from '../../session/printing/look-again.ts';
 import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { watchList } from '../../session/printing/watch-list.ts';
 import type { World } from '../../session/world.ts';
 import { openPlatform } from './open-platform.ts';
 

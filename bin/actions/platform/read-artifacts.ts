@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { platformArtifacts, platformLayers } from '../../../cluster/index.ts';
 import { readFluxManifest } from '../../../installer/index.ts';
 import { noPlatform } from '../../session/no-platform.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 /** Loads a rack file and lists its platform's artifacts. Throws `bin/no-platform` if no platform is configured. */

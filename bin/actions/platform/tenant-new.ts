@@ -1,8 +1,8 @@
 import { renderTenant } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
-import { writeManifests } from '../../session/rack/write-order.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
+import { writeManifests } from '../../session/rack/write-manifests.ts';
 import type { World } from '../../session/world.ts';
 
 export interface TenantNewFlags {

@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { ensureMachine, rackPower, requirePowerControl } from '../../../rack/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface IdentifyFlags {

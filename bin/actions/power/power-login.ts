@@ -1,8 +1,8 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { ensureMachine, savePowerLogin } from '../../../rack/index.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
-import { storeRackSecret } from '../../session/rack/seal-for-rack.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
+import { storeRackSecret } from '../../session/rack/store-rack-secret.ts';
 import { readPasswordFile } from '../../session/read-password-file.ts';
 import type { World } from '../../session/world.ts';
 

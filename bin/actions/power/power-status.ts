@@ -1,9 +1,9 @@
 import { type ExitCode, faultFrom } from '../../../core/fault.ts';
 import { ensureMachine, rackPower } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface PowerStatusFlags {

@@ -1,7 +1,7 @@
 import { type PowerRequest, runPower } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 
 export interface PowerFlags extends RackFlags {
   readonly dryRun: boolean;

@@ -2,7 +2,7 @@ import { runRackPower } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
 import type { GateReason } from '../../session/parse-options.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 
 export interface RackPowerFlags extends RackFlags {
   readonly dryRun: boolean;

@@ -2,7 +2,7 @@ import { runStorageApply } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
-import { type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 
 export interface StorageApplyFlags extends RackFlags {
   readonly machine?: readonly string[];

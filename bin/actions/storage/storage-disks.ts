@@ -3,9 +3,9 @@ import type { ExitCode } from '../../../core/fault.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StorageDisksFlags {

@@ -1,7 +1,7 @@
 import { runStorageRepair, type StorageRepair } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { StorageWipeFlags } from './storage-wipe.ts';
 
 export interface StorageRepairFlags extends Omit<StorageWipeFlags, 'machine'>, Omit<StorageRepair, 'approval'> {}

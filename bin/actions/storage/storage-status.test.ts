@@ -6,7 +6,7 @@ import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { createKubeCredentials } from '../../../test/fakes/kube-credentials.ts';
 import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
 import { nodeClock } from '../../adapters/host/node-clock.ts';
-import { readPart } from '../../screen/rack-readings.ts';
+import { readPart } from '../../tui/data-sources.ts';
 import { storageStatus } from './storage-status.ts';
 
 const rackFile = `

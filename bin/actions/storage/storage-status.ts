@@ -5,9 +5,9 @@ import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { renderBytes } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StorageFlags {

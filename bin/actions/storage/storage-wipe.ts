@@ -2,7 +2,7 @@ import { runStorageWipe } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
-import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { StorageApplyFlags } from './storage-apply.ts';
 
 export interface StorageWipeFlags extends StorageApplyFlags {

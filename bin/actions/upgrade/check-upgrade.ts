@@ -1,12 +1,12 @@
 import { checkUpgrade } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import type { GateResult } from '../../../core/plan/survey-gates.ts';
+import type { GateResult } from '../../../core/plan/preview-gates.ts';
 import { accessFilesOf } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { reportFaults } from '../../session/printing/answer.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
-import { loadRack } from '../../session/rack/read-rack-place.ts';
+import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface CheckFlags {

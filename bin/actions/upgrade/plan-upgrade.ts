@@ -2,7 +2,7 @@ import { dirname, join, resolve } from 'node:path';
 import { runUpgrade, savePlans } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Cli } from '../../session/cli.ts';
-import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import { type UpgradeFlags, upgradeOptionsFromFlags } from './upgrade.ts';
 
 export interface PlanUpgradeFlags extends UpgradeFlags {

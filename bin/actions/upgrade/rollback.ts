@@ -2,7 +2,7 @@ import { runRollback } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
-import { runRackCommand } from '../../session/rack/on-rack.ts';
+import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { ResetFlags } from '../node/reset.ts';
 
 export interface RollbackFlags extends Omit<ResetFlags, 'dead'> {

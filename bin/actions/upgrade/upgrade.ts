@@ -4,7 +4,7 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { TimeWindow } from '../../../core/values/time-window.ts';
 import type { Cli } from '../../session/cli.ts';
 import type { GateReason } from '../../session/parse-options.ts';
-import { type ApprovalPrompt, type RackFlags, runRackCommand } from '../../session/rack/on-rack.ts';
+import { type ApprovalPrompt, type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 
 export interface UpgradeFlags extends RackFlags {
   readonly only?: UpgradePart;

@@ -1,6 +1,6 @@
 import { realpath, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import type { SudoUser } from '../host/find-caller.ts';
+import type { SudoUser } from '../host/find-sudo-user.ts';
 import { directoryInsecure } from '../platform-faults.ts';
 
 const worldWritable = 0o002;

@@ -2,12 +2,12 @@ import { constants } from 'node:fs';
 import { type FileHandle, open, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { LargeFiles } from '../../../core/ports.ts';
-import type { SudoUser } from '../host/find-caller.ts';
-import { chownToCaller, inPinnedDirectory, noFollowFlag } from '../host/work-for-caller.ts';
+import type { SudoUser } from '../host/find-sudo-user.ts';
+import { chownToCaller, inPinnedDirectory, noFollowFlag } from '../host/sudo-file-access.ts';
 import { errorCodeOf } from '../system-error.ts';
+import { withFileFaults } from './file-faults.ts';
 import { readableFile } from './node-files.ts';
 import { openFile } from './open-file.ts';
-import { withFileFaults } from './try-file.ts';
 
 const appendFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 

@@ -1,13 +1,13 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalWriter } from '../../../core/journal/journal.ts';
-import type { SudoUser } from '../host/find-caller.ts';
+import type { SudoUser } from '../host/find-sudo-user.ts';
 import { readBootId, readStartTime } from '../host/node-processes.ts';
-import { chownToCaller, pinDirectory } from '../host/work-for-caller.ts';
+import { chownToCaller, pinDirectory } from '../host/sudo-file-access.ts';
 import { directoryLocked, fileFailed } from '../platform-faults.ts';
 import { errorCodeOf, reasonOf } from '../system-error.ts';
 import { ensureOwnFolder } from './ensure-own-folder.ts';
-import { withLogFaults } from './try-file.ts';
+import { withLogFaults } from './file-faults.ts';
 
 export interface DirectoryLock {
   readonly writer: JournalWriter;

@@ -2,18 +2,18 @@ import { constants } from 'node:fs';
 import { chmod, type FileHandle, mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Files, ReadableFile } from '../../../core/ports.ts';
-import type { SudoUser } from '../host/find-caller.ts';
+import type { SudoUser } from '../host/find-sudo-user.ts';
 import {
   chownToCaller,
   inPinnedDirectory,
   makeDirectoryFor,
   noFollowFlag,
   openToRead,
-} from '../host/work-for-caller.ts';
+} from '../host/sudo-file-access.ts';
 import { errorCodeOf } from '../system-error.ts';
 import { ensureOwnFolder } from './ensure-own-folder.ts';
+import { withFileFaults, withLogFaults } from './file-faults.ts';
 import { openFile } from './open-file.ts';
-import { withFileFaults, withLogFaults } from './try-file.ts';
 
 /** Read size when streaming a file. */
 const streamChunkBytes = 256 * 1024;

@@ -1,5 +1,5 @@
 import type { RunProgram } from '../../../core/ports.ts';
-import type { SudoUser } from './find-caller.ts';
+import type { SudoUser } from './find-sudo-user.ts';
 
 /** Runs programs as the user who invoked sudo, so that a program named in a rack file does not run as root. */
 export const runProgramFor =

@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { open, readdir, readFile } from 'node:fs/promises';
 import { execa } from 'execa';
-import type { NodeHost } from '../../../node-agent/node-world.ts';
+import type { NodeHost } from '../../../node-agent/node-host.ts';
 import { errorCodeOf } from '../system-error.ts';
 
 /** Forces English output, and makes LVM create its device nodes itself, because udev may not be running. */

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type TalosRole, talosRoles } from '../../../talos/keys/client-files/talos-roles.ts';
-import type { AccessFlags } from '../../actions/access/mint-access.ts';
+import type { AccessFlags } from '../../actions/access/issue-credentials.ts';
 import type { AddCommand, Cli } from '../../session/cli.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 
@@ -24,7 +24,7 @@ const accessCommand = (program: Command, what: 'talosconfig' | 'kubeconfig', { w
     .option('--despite-clock', 'issue certificates even if the local clock is not synchronized', false)
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: AccessFlags) => {
-      const { issueCredentials } = await import('../../actions/access/mint-access.ts');
+      const { issueCredentials } = await import('../../actions/access/issue-credentials.ts');
       end(await issueCredentials(what, path, flags, world));
     });
 

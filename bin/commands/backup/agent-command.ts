@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { AddCommand } from '../../session/cli.ts';
-import type { RackFlags } from '../../session/rack/on-rack.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 import { withBootServerOptions } from '../../session/rack/rack-flags.ts';
+import type { RackFlags } from '../../session/rack/run-rack-command.ts';
 
 /** `rackwright agent`: runs the boot server, monitoring and scheduled backups. */
 export const addAgentCommand: AddCommand = (program, cli) => {

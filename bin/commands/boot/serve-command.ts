@@ -1,8 +1,8 @@
 import { Option } from 'commander';
 import type { AddCommand } from '../../session/cli.ts';
-import type { RackFlags } from '../../session/rack/on-rack.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 import { withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
+import type { RackFlags } from '../../session/rack/run-rack-command.ts';
 
 /** `rackwright serve`: runs only the boot server. */
 export const addServeCommand: AddCommand = (program, cli) => {

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { safeJson } from '../../../core/values/json-text.ts';
 import { type MacAddress, parseMac } from '../../../core/values/mac-address.ts';
+import { safeJson } from '../../../core/values/safe-json.ts';
 import type { AcceptFlags } from '../../actions/node/node-accept.ts';
 import type { NodeAddFlags } from '../../actions/node/node-add.ts';
 import type { ReleaseFlags } from '../../actions/node/node-release.ts';

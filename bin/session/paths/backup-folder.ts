@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { backupDirectoryIn } from '../../../agent/index.ts';
-import type { LoadedRack } from '../rack/read-rack-place.ts';
+import type { LoadedRack } from '../rack/load-rack.ts';
 import type { World } from '../world.ts';
 
 /** Returns the backup folder given on the command line, or the rack's default. */

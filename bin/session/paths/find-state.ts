@@ -20,7 +20,7 @@ export async function findState(path: string, flags: { readonly state?: string }
 export async function findName(path: string, flags: { readonly state?: string }, world: World): Promise<string> {
   const name = nameIn((await world.files.readText(resolve(world.workingDirectory, path))) ?? '');
   if (name !== undefined) return name;
-  const { loadRack } = await import('../rack/read-rack-place.ts');
+  const { loadRack } = await import('../rack/load-rack.ts');
   return (await loadRack(path, flags, world)).rackFile.spec.name;
 }
 

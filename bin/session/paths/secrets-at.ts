@@ -1,5 +1,5 @@
 import { type ClusterSecrets, clusterSecrets } from '../../../rack/index.ts';
-import type { LoadedRack } from '../rack/read-rack-place.ts';
+import type { LoadedRack } from '../rack/load-rack.ts';
 import type { World } from '../world.ts';
 
 /** Opens the rack's encrypted cluster secrets. */

@@ -1,4 +1,4 @@
-import { safeJson } from '../../../core/values/json-text.ts';
+import { safeJson } from '../../../core/values/safe-json.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
 import type { ListOutput } from '../parse-options.ts';
 import type { World } from '../world.ts';

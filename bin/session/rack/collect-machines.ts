@@ -10,11 +10,11 @@ import {
   subnetScan,
   takeInventory,
 } from '../../../rack/index.ts';
-import { handleInterrupts } from '../leave-on-interrupt.ts';
+import { handleInterrupts } from '../handle-interrupts.ts';
 import { racklessStateName, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
+import { loadRack } from './load-rack.ts';
 import type { CollectFlags } from './rack-flags.ts';
-import { loadRack } from './read-rack-place.ts';
 
 /**
  * Inspects the configured and discovered machines, saves the inventory and returns a report. Without a rack file,

@@ -28,7 +28,7 @@ export async function lockRack(stateDirectory: string, world: World): Promise<Lo
       if (pid !== undefined && String(pid) !== agent) throw thrown;
       if (!isYieldRequested && pid !== undefined) {
         isYieldRequested = true;
-        const { issueControlRequest } = await import('../../../rack/control/orders.ts');
+        const { issueControlRequest } = await import('../../../rack/control/control-requests.ts');
         await issueControlRequest(stateDirectory, { order: 'abort' }, world);
       }
       await world.clock.sleep(seconds(0.5));

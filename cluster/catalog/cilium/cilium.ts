@@ -1,5 +1,5 @@
 import type { Chart, Component } from '../component.ts';
-import { chainedConfig, chainedValues } from './behind-kube-ovn.ts';
+import { chainedConfig, chainedValues } from './kube-ovn-chaining.ts';
 
 /** KubePrism, the API server load balancer on every Talos node. Services are not routed until Cilium runs. */
 const kubePrism = { k8sServiceHost: 'localhost', k8sServicePort: 7445 };

@@ -1,8 +1,8 @@
 import { Agent } from 'node:https';
 import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
-import { httpsRequest } from './ask-over-https.ts';
 import { execInPod, type PodCommand } from './exec-in-pod.ts';
+import { httpsRequest } from './https-request.ts';
 import { faultFromResponse, type RequestContext, unreachableFault } from './kube-faults.ts';
 import type { Exec, KubeConfig } from './kube-library.ts';
 

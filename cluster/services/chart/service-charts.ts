@@ -6,7 +6,7 @@ import { fluxNamespace, fluxObjects } from '../../flux/flux-objects.ts';
 import { servedAt } from '../../flux/served-at.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { offeredCharts } from '../service-kinds.ts';
-import { type GeneratedChart, generateChart } from './own-chart.ts';
+import { type GeneratedChart, generateChart } from './generate-chart.ts';
 
 export const chartsFolder = 'platform/charts';
 

@@ -1,5 +1,5 @@
 import type { PlatformFacts } from '../../catalog/platform-facts.ts';
-import type { InstanceProblem } from '../../delivery/order-unfit.ts';
+import type { InstanceProblem } from '../../delivery/invalid-instance.ts';
 import type { ValueRule } from './value-rule.ts';
 import { fitsSchema } from './value-schema.ts';
 

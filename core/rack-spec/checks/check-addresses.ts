@@ -1,9 +1,9 @@
 import { isHostOf, parseIpv4, parseIpv4Subnet, subnetContains, subnetsOverlap } from '../../values/ipv4.ts';
 import { plural } from '../../values/plural.ts';
 import { canonicalUuid } from '../../values/smbios-uuid.ts';
-import { parseAddressRange } from '../keys/text-forms.ts';
+import { parseAddressRange } from '../keys/scalars.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
-import { type ReportIssue, renderPath } from './refuse.ts';
+import { type ReportIssue, renderPath } from './report-issue.ts';
 
 type Path = readonly (string | number)[];
 

@@ -1,7 +1,7 @@
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../values/ipv4.ts';
-import { parseAddressRange } from '../keys/text-forms.ts';
+import { parseAddressRange } from '../keys/scalars.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
-import type { ReportIssue } from './refuse.ts';
+import type { ReportIssue } from './report-issue.ts';
 
 /** Checks that there is exactly one boot image source, and that the address pools match the DHCP mode. */
 export function checkBoot({ boot, network }: RackFileSpec, refuse: ReportIssue): void {

@@ -2,7 +2,7 @@ import { isInSubnet, parseIpv4, parseIpv4Subnet, subnetContains } from '../../va
 import type { MachineNetwork } from '../keys/machine-network.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
-import type { ReportIssue } from './refuse.ts';
+import type { ReportIssue } from './report-issue.ts';
 
 /**
  * Checks that each machine's class exists, and that each machine and each class with a selector has a role and an

@@ -1,5 +1,5 @@
 import type { RackFileSpec } from '../rack-spec.ts';
-import type { ReportIssue } from './refuse.ts';
+import type { ReportIssue } from './report-issue.ts';
 
 /** Checks that Wake-on-LAN and shared BMCs can identify their machines. */
 export function checkPower({ machines }: RackFileSpec, refuse: ReportIssue): void {

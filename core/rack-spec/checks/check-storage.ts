@@ -3,7 +3,7 @@ import type { PoolKind } from '../keys/storage.ts';
 import { barePool, poolsOf } from '../pools-of.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
-import type { ReportIssue } from './refuse.ts';
+import type { ReportIssue } from './report-issue.ts';
 
 /** Checks that each pool can be created and has the same kind on every machine. */
 export function checkPools({ machines, classes = {}, nodeAgent }: RackFileSpec, refuse: ReportIssue): void {

@@ -1,7 +1,7 @@
 import { isPlainInstallerPublished, plainInstaller } from '../keys/installer-source.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { minorOf, supportedKubernetesMinors, supportedTalosMinors } from '../supported-versions.ts';
-import type { ReportIssue } from './refuse.ts';
+import type { ReportIssue } from './report-issue.ts';
 
 /**
  * Rejects an unsupported Talos version, an installer image that it does not have, and an incompatible Kubernetes

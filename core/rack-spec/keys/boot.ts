@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { configPatches } from './config-patch.ts';
-import { addressRange, ipv4, linkName, port, subnet } from './text-forms.ts';
+import { addressRange, ipv4, linkName, port, subnet } from './scalars.ts';
 
 const uki = z.strictObject({
   amd64: z.string().min(1).optional().describe('UKI for amd64 machines.'),

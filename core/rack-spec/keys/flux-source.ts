@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { dnsLabel } from './text-forms.ts';
+import { dnsLabel } from './scalars.ts';
 
 const path = z.string().default('./').describe('Directory within the source.');
 const secret = dnsLabel.optional().describe('Name of a Secret in flux-system with the credentials.');

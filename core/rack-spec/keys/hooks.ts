@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { dnsLabel } from './text-forms.ts';
+import { dnsLabel } from './scalars.ts';
 
 const httpUrl = z.string().regex(/^https?:\/\/[^\s@]+$/, { error: 'must be a URL such as https://ops.example/may-i' });
 

@@ -4,8 +4,8 @@ import { configPatches } from './config-patch.ts';
 import { diskSelector } from './disk-selector.ts';
 import { machineNetwork } from './machine-network.ts';
 import { bmcSettings, powerSwitch } from './power.ts';
+import { addressRange, dnsLabel, fingerprint, ipv4, mac, uuid } from './scalars.ts';
 import { machineStorage } from './storage.ts';
-import { addressRange, dnsLabel, fingerprint, ipv4, mac, uuid } from './text-forms.ts';
 
 const role = z.enum(['controlplane', 'worker']);
 

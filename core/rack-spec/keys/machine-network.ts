@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { interfaceAddress, ipv4, linkName, mac, subnet } from './text-forms.ts';
+import { interfaceAddress, ipv4, linkName, mac, subnet } from './scalars.ts';
 
 const mtu = z.int().min(1280).max(9216).optional().describe('MTU in bytes, such as 9000.');
 const dhcp = z.boolean().optional();

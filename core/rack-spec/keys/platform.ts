@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { caSecret } from './flux-source.ts';
-import { addressRange, dnsLabel } from './text-forms.ts';
+import { addressRange, dnsLabel } from './scalars.ts';
 
 const component = dnsLabel.describe('A component listed in docs/platform.md.');
 

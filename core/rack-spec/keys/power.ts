@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ipv4, port } from './text-forms.ts';
+import { ipv4, port } from './scalars.ts';
 
 /** The BMC of a machine. Its credentials are never in the rack file; see rack/power. */
 export const bmcSettings = z.strictObject({

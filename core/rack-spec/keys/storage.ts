@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { diskSelector } from './disk-selector.ts';
-import { subnet } from './text-forms.ts';
+import { subnet } from './scalars.ts';
 
 /** The default pool: the platform keeps its volumes there, and bare selectors belong to it. */
 export const defaultPool = 'data';

@@ -5,7 +5,7 @@ import { type Change, KubeWatchLog } from '../watching/kube-watch-log.ts';
 import type { KindInfo } from './kube-kinds.ts';
 import type { Owners } from './kube-ownership.ts';
 import { hasFinalizers, withServerFields } from './kube-server-fields.ts';
-import { ObjectIndex, resourceOf, type Stored, stored, viewOf } from './object-shelf.ts';
+import { ObjectIndex, resourceOf, type Stored, stored, viewOf } from './object-index.ts';
 
 /** The result of a write. */
 export interface Written {

@@ -11,7 +11,7 @@ import { KubeLedger } from './kube-ledger.ts';
 import { applyFields, type Owners, updateFields } from './kube-ownership.ts';
 import { hasFinalizers, partOf, serverPart, stripped, userPart, type Write } from './kube-server-fields.ts';
 import { badRequest, KubeError, noSuchResource, notFound, staleWrite } from './kube-status.ts';
-import { viewOf } from './object-shelf.ts';
+import { viewOf } from './object-index.ts';
 
 export interface KubeStoreOptions {
   readonly clock: Clock;

@@ -1,5 +1,5 @@
 import { digList, digText } from '../../../cluster/kube/kube-object.ts';
-import { runNodeCommand } from '../../../node-agent/carry-out.ts';
+import { runNodeCommand } from '../../../node-agent/run-node-command.ts';
 import { nodePrograms } from '../../node/node-programs.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import type { KubeStore } from '../objects/kube-store.ts';

@@ -4,7 +4,7 @@ import { type Selection, selects } from '../kube-selector.ts';
 import { apiVersionOf, type KindInfo } from '../objects/kube-kinds.ts';
 import { KubeError, statusOf } from '../objects/kube-status.ts';
 import type { KubeStore } from '../objects/kube-store.ts';
-import { resourceOf } from '../objects/object-shelf.ts';
+import { resourceOf } from '../objects/object-index.ts';
 import type { Change } from './kube-watch-log.ts';
 
 export interface WatchOptions extends Selection {

@@ -3,7 +3,7 @@ import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { redactorFor } from '../../diff/redact-config.ts';
 import { MachineService, ApplyConfigurationRequest_Mode as Mode } from '../../gen/machine/machine_pb.ts';
 import type { TalosKeys } from '../../keys/talos-keys.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { talosInvalidResponse, talosRefused } from '../../wire/talos-faults.ts';

@@ -1,15 +1,15 @@
 import { Fault } from '../../../core/fault.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { State } from '../../gen/cosi/resource/state_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { callServerStream, openServerStream } from '../../wire/grpc-stream.ts';
 import { type CosiEvent, decodeWatch } from '../resources/cosi-event.ts';
 import { type CosiResource, decodeResource, type ResourceKind } from '../resources/cosi-resource.ts';
 import { type FollowEvent, followResources } from '../resources/follow-resources.ts';
-import { throttleParsing } from '../resources/share-turns.ts';
 import { SpecCache } from '../resources/spec-cache.ts';
+import { throttleParsing } from '../resources/throttle-parsing.ts';
 
 /** Reads the machine's COSI resources. The role os:reader can read all that are not sensitive. */
 export interface CosiCalls {

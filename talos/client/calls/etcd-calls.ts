@@ -1,7 +1,7 @@
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { EtcdMemberAlarm_AlarmType as AlarmType, type EtcdMemberAlarm } from '../../gen/machine/etcd_pb.ts';
 import { MachineService } from '../../gen/machine/machine_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callClientStream, callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';

@@ -2,7 +2,7 @@ import { durationFromMs } from '@bufbuild/protobuf/wkt';
 import { type Millis, millis, minutes } from '../../../core/values/millis.ts';
 import { ClusterService } from '../../gen/cluster/cluster_pb.ts';
 import { MachineService } from '../../gen/machine/machine_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';
 import { decodeEvent, type TalosEvent } from '../talos-event.ts';

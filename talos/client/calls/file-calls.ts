@@ -1,7 +1,7 @@
 import { ContainerDriver } from '../../gen/common/common_pb.ts';
 import { ListRequest_Type as FileType } from '../../gen/machine/file_pb.ts';
 import { MachineService } from '../../gen/machine/machine_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';
 

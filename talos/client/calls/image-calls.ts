@@ -2,7 +2,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import { ContainerdNamespace } from '../../gen/common/common_pb.ts';
 import { ImageService, ImageServicePullLayerProgress_Status as LayerStatus } from '../../gen/machine/image_pb.ts';
 import { MachineService } from '../../gen/machine/machine_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callClientStream, callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';

@@ -1,6 +1,6 @@
 import { minutes } from '../../../core/values/millis.ts';
 import { LifecycleService, type LifecycleServiceInstallProgress } from '../../gen/machine/lifecycle_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { openServerStream } from '../../wire/grpc-stream.ts';
 import { talosInstallerFailed, talosStreamTruncated } from '../../wire/talos-faults.ts';

@@ -5,7 +5,7 @@ import {
   UpgradeRequest_RebootMode as UpgradeRebootMode,
   ResetRequest_WipeMode as WipeMode,
 } from '../../gen/machine/power_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 

@@ -2,7 +2,7 @@ import type { Timestamp } from '@bufbuild/protobuf/wkt';
 import { type Millis, millis } from '../../../core/values/millis.ts';
 import { MachineService } from '../../gen/machine/machine_pb.ts';
 import { TimeService } from '../../gen/time/time_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 import { callServerStream } from '../../wire/grpc-stream.ts';

@@ -1,7 +1,7 @@
 import { minutes } from '../../../core/values/millis.ts';
 import { LVMService, MDService } from '../../gen/machine/array_pb.ts';
 import { StorageService, BlockDeviceWipeDescriptor_Method as WipeMethod } from '../../gen/storage/storage_pb.ts';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callUnary, ensureUnary } from '../../wire/grpc-call.ts';
 import type { GrpcChannel } from '../../wire/grpc-channel.ts';
 

@@ -1,10 +1,10 @@
 import type { z } from 'zod';
-import type { CallOptions } from '../../wire/call-end.ts';
+import type { CallOptions } from '../../wire/call-deadline.ts';
 import type { CosiCalls } from '../calls/cosi-calls.ts';
 import { listIfSupported } from '../list-if-supported.ts';
 import type { CosiResource } from './cosi-resource.ts';
 import type { TypedKind } from './resource-kinds.ts';
-import { throttleParsing } from './share-turns.ts';
+import { throttleParsing } from './throttle-parsing.ts';
 
 export type TypedResource<Spec> = CosiResource & { readonly spec: Spec };
 

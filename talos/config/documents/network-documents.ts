@@ -2,9 +2,9 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
+import { connectivityProbe } from './connectivity-probe.ts';
 import { legacyInterfaces } from './legacy-interfaces.ts';
 import { linkDocuments } from './link-documents.ts';
-import { connectivityProbe } from './own-probe.ts';
 import { planLinks } from './plan-links.ts';
 import { mirrorDocuments } from './registry-mirrors.ts';
 

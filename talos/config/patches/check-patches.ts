@@ -10,7 +10,7 @@ import { validateConfig } from '../../validate/validate-config.ts';
 import { placeholderRequest } from '../placeholder-request.ts';
 import { renderUnpatchedConfig } from '../render-machine-config.ts';
 import { patchLayersOf } from './config-patches.ts';
-import { managedSettingOf } from './decided-fields.ts';
+import { managedSettingOf } from './managed-fields.ts';
 
 /** A rejected rack file patch, with the location and the problem. */
 export interface RefusedPatch {

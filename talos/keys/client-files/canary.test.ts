@@ -14,7 +14,7 @@ import { createAdminKeys } from '../certificates/client-certificate.ts';
 import { listCertificates } from '../certificates/list-certificates.ts';
 import { checkTalosKeys } from '../check-talos-keys.ts';
 import { checkSecrets } from '../secrets/check-secrets.ts';
-import { createAgeIdentity, decryptSecrets, encryptSecrets } from '../secrets/seal-secrets.ts';
+import { createAgeIdentity, decryptSecrets, encryptSecrets } from '../secrets/encrypt-secrets.ts';
 import { parseSecretsFile, renderSecretsFile } from '../secrets/secrets-file.ts';
 import type { TalosSecrets } from '../secrets/talos-secrets.ts';
 import { mergeTalosconfig } from './merge-talosconfig.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseYamlStrings } from '../../document/read-yaml-texts.ts';
+import { parseYamlStrings } from '../../document/parse-yaml-strings.ts';
 import { decodePem } from '../certificates/pem-base64.ts';
 import { kubeconfigInvalid } from '../certificates/pki-faults.ts';
 

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { defineFault } from '../../../core/fault.ts';
-import { parseYamlStrings } from '../../document/read-yaml-texts.ts';
+import { parseYamlStrings } from '../../document/parse-yaml-strings.ts';
 import { decodePem, encodePair, encodePem } from '../certificates/pem-base64.ts';
 import type { TalosSecrets } from './talos-secrets.ts';
 

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
-import { bmcLogin, startIpmiSim, startSushy } from '../../interop/bmc/start-boards.ts';
+import { bmcLogin, startIpmiSim, startSushy } from '../../interop/bmc/start-bmcs.ts';
 import { makeUki } from '../make-uki.ts';
 import { serverAddress } from '../provisioning-network.ts';
-import { firstOf, mac, net, openBmcLab, timeoutMillis, uuid } from './open-hall.ts';
+import { firstOf, mac, net, openBmcLab, timeoutMillis, uuid } from './open-bmc-lab.ts';
 
 const commandLine = 'console=ttyS0 quiet panic=1 no_timer_check talos.platform=metal';
 const machine = [

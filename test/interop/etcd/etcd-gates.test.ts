@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { forfeitEtcdLeadership } from '../../../agent/disruption/forfeit-leadership.ts';
-import { quorumBlocker } from '../../../agent/disruption/gates/etcd-majority-gate.ts';
+import { quorumBlocker } from '../../../agent/disruption/gates/etcd-quorum-gate.ts';
 import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
 import { freeUrl, type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
 import { statusOfMember, talosOfMember } from './talos-of-member.ts';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { pauseControllers, resumeControllers } from '../../../agent/recover/restore/controllers/hold-controllers.ts';
+import { pauseControllers, resumeControllers } from '../../../agent/recover/restore/controllers/pause-controllers.ts';
 import { volumesGate } from '../../../agent/recover/restore/controllers/volumes-gate.ts';
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import type { Step } from '../../../core/plan/step.ts';
-import { healthySpec } from '../../../installer/checks/testing/healthy-rack.ts';
+import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import type { ClusterAccess, UseKube } from '../../../rack/access/cluster-access.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 import { applyStep } from '../../fakes/apply-step.ts';

@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { digText, isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
-import { expectExit } from '../../sim/site/expect-exit.ts';
-import { startLargeTestRack } from '../../sim/site/start-large-site.ts';
-import type { CommandRun, TestRack } from '../../sim/site/start-site.ts';
-import { PodWatcher } from './pod-witness.ts';
+import { expectExit } from '../../sim/harness/expect-exit.ts';
+import { startLargeTestRack } from '../../sim/harness/start-large-test-rack.ts';
+import type { CommandRun, TestRack } from '../../sim/harness/start-test-rack.ts';
+import { PodWatcher } from './pod-watcher.ts';
 import { startCluster } from './start-cluster.ts';
 
 const nodes = Array.from({ length: 60 }, (_, at) => `m-${String(at + 1).padStart(4, '0')}`);

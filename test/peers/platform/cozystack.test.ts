@@ -8,9 +8,9 @@ import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';
-import { markReady } from './play-containers.ts';
-import { definitions } from './stand-ins.ts';
+import { markReady } from './simulate-readiness.ts';
 import { soon } from './start-empty-cluster.ts';
+import { definitions } from './stub-charts.ts';
 
 const opened = new AsyncDisposableStack();
 let client: KubeClient;

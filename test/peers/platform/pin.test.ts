@@ -1,23 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
-import { askHttp } from '../../../bin/adapters/sockets/http/ask-http.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
+import { askHttp } from '../../../bin/adapters/sockets/http/request-http.ts';
 import { runCli } from '../../../bin/run-cli.ts';
-import { loadRack } from '../../../bin/session/rack/read-rack-place.ts';
+import { loadRack } from '../../../bin/session/rack/load-rack.ts';
 import { kubeStateMetrics } from '../../../cluster/catalog/kube-state-metrics/kube-state-metrics.ts';
 import { multus } from '../../../cluster/catalog/multus/multus.ts';
 import { type Artifact, chartMediaType, digList, digText } from '../../../cluster/index.ts';
 import { digestOf, encodeArtifact } from '../../../installer/artifact/encode-artifact.ts';
-import { parseReference } from '../../../installer/checks/probes/probe-image.ts';
 import { pushArtifact } from '../../../installer/index.ts';
+import { parseReference } from '../../../installer/preflight/probes/probe-image.ts';
 import { rackText } from '../../catalog/rack-text.ts';
 import { CliWorld } from '../../fakes/cli-world.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
-import { workload } from './stand-ins.ts';
 import { startEmptyCluster } from './start-empty-cluster.ts';
 import { login, loginSecret, startRegistry } from './start-registry.ts';
+import { workload } from './stub-charts.ts';
 
 const opened = new AsyncDisposableStack();
 let programs: FluxPrograms;

@@ -24,10 +24,10 @@ import {
   helmRelease,
   kustomization,
 } from './expect-platform.ts';
-import { stubChart } from './stand-ins.ts';
 import { soon, startEmptyCluster } from './start-empty-cluster.ts';
 import { startMirror } from './start-mirror.ts';
 import { login, loginSecret, startRegistry } from './start-registry.ts';
+import { stubChart } from './stub-charts.ts';
 
 const opened = new AsyncDisposableStack();
 let programs: FluxPrograms;

@@ -13,8 +13,8 @@ import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { startFluxCluster } from '../flux-controllers/start-flux-cluster.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { startProcess } from '../kube-apiserver/start-control-plane.ts';
-import { simulateReadiness } from './play-containers.ts';
-import { workload } from './stand-ins.ts';
+import { simulateReadiness } from './simulate-readiness.ts';
+import { workload } from './stub-charts.ts';
 
 export const soon = { timeout: 420_000, interval: 2000 };
 

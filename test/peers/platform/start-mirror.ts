@@ -3,7 +3,7 @@ import { catalog } from '../../../cluster/catalog/catalog.ts';
 import { manifestName } from '../../../cluster/delivery/platform-artifacts.ts';
 import { encodeArtifact } from '../../../installer/artifact/encode-artifact.ts';
 import { startFluxSource } from '../flux-controllers/start-flux-source.ts';
-import { stubChart, stubManifest } from './stand-ins.ts';
+import { stubChart, stubManifest } from './stub-charts.ts';
 
 /** Serves a stub for every chart and manifest of the catalog: from a registry, as files, and from a Helm repository. */
 export async function startMirror(program: string, opened: AsyncDisposableStack) {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { dig, digList, digText, type KubeObject, platformArtifacts, referenceTo } from '../../../cluster/index.ts';
-import { allServiceObjects } from '../../catalog/every-order.ts';
+import { allServiceObjects } from '../../catalog/all-services.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
 import { fullRack, renderAllServices, renderReleases, serviceInstance } from './render-releases.ts';

@@ -12,7 +12,7 @@ import {
   serviceCharts,
 } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { allServiceObjects, objectsIn, requiredServiceValues } from '../../catalog/every-order.ts';
+import { allServiceObjects, objectsIn, requiredServiceValues } from '../../catalog/all-services.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import type { TestRack } from '../site/start-site.ts';
-import { allWipes, type TestRackOptions, wipesOf, withFault, withTestRack } from '../site/visit-site.ts';
+import { expectExit, faultsOf } from '../harness/expect-exit.ts';
+import type { TestRack } from '../harness/start-test-rack.ts';
+import { allWipes, type TestRackOptions, wipesOf, withFault, withTestRack } from '../harness/with-test-rack.ts';
 
 let number = 125;
 const at = (options: TestRackOptions, visit: (testRack: TestRack) => Promise<void>) =>

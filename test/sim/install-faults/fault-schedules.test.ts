@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { MachineFault } from '../../../simulator/scenario.ts';
-import { describeRun, faultsOf } from '../site/expect-exit.ts';
-import { isExhaustive, sampleIndex } from '../site/sampling.ts';
-import { type CommandRun, startTestRack } from '../site/start-site.ts';
+import { describeRun, faultsOf } from '../harness/expect-exit.ts';
+import { isExhaustive, sampleIndex } from '../harness/sampling.ts';
+import { type CommandRun, startTestRack } from '../harness/start-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 const names = ['cp-1', 'node-1'] as const;

@@ -2,9 +2,16 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import type { CommandRun, TestRack } from '../site/start-site.ts';
-import { allWipes, type TestRackOptions, wipesOf, withFault, withMachine, withTestRack } from '../site/visit-site.ts';
+import { expectExit, faultsOf } from '../harness/expect-exit.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import {
+  allWipes,
+  type TestRackOptions,
+  wipesOf,
+  withFault,
+  withMachine,
+  withTestRack,
+} from '../harness/with-test-rack.ts';
 
 let number = 100;
 const at = (options: TestRackOptions, visit: (testRack: TestRack) => Promise<void>) =>

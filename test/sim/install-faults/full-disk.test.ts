@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import { allWipes, withTestRack } from '../site/visit-site.ts';
+import { expectExit, faultsOf } from '../harness/expect-exit.ts';
+import { allWipes, withTestRack } from '../harness/with-test-rack.ts';
 
 it('a full disk stops an install with a clear fault, and the same command resumes from the journal', () =>
   withTestRack(201, {}, async (testRack) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { expectExit } from '../site/expect-exit.ts';
-import { killPoints } from '../site/sampling.ts';
-import { startTestRack, type TestRack } from '../site/start-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { killPoints } from '../harness/sampling.ts';
+import { startTestRack, type TestRack } from '../harness/start-test-rack.ts';
 
 /** The end state, which must not depend on how often the installer was killed. */
 async function endState(testRack: TestRack) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { isExhaustive, killPoints } from '../site/sampling.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { isExhaustive, killPoints } from '../harness/sampling.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
 
 /**
  * Installs the same rack with each supported Talos version and with one, three and five control planes, from blank

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { startTestRack } from '../site/start-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { startTestRack } from '../harness/start-test-rack.ts';
 
 const number = 137;
 const size = { controlPlanes: 1, workers: 1 };

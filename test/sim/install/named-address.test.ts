@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import { wipesOf, withTestRack } from '../site/visit-site.ts';
+import { expectExit, faultsOf } from '../harness/expect-exit.ts';
+import { wipesOf, withTestRack } from '../harness/with-test-rack.ts';
 
 const all = { controlPlanes: 1, workers: 1 };
 const first = { controlPlanes: 1, workers: 0 };

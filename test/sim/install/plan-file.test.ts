@@ -2,8 +2,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
 
 const speed = 30;
 let number = 130;

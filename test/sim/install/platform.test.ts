@@ -5,9 +5,9 @@ import { parse, stringify } from 'yaml';
 import { startLinstorController } from '../../../simulator/linstor/start-linstor.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { RackScenario } from '../../../simulator/scenario.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { startTestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { startTestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 

@@ -3,8 +3,8 @@ import { parse, stringify } from 'yaml';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { parseTalosconfig, schematicId, type TalosKeys } from '../../../talos/index.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { startTestRack } from '../site/start-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { startTestRack } from '../harness/start-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 const schematic = { customization: { systemExtensions: { officialExtensions: ['siderolabs/drbd'] } } };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { wipesOf, withFault, withTestRack } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { wipesOf, withFault, withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
 

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { connectKube, dig, isCordoned, isOutOfService } from '../../../cluster/index.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { type InjectedFailure, spareTimeServer } from '../../../simulator/node/ailments.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { followRunbook } from '../site/follow-runbook.ts';
-import type { TestRack } from '../site/start-site.ts';
-import { etcdMemberNames, withInstalledCluster } from '../site/visit-cluster.ts';
-import { wipesOf } from '../site/visit-site.ts';
+import { type InjectedFailure, spareTimeServer } from '../../../simulator/node/injected-failures.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { followRunbook } from '../harness/follow-runbook.ts';
+import type { TestRack } from '../harness/start-test-rack.ts';
+import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
+import { wipesOf } from '../harness/with-test-rack.ts';
 
 const three = { controlPlanes: 3, workers: 0 };
 const names = ['cp-1', 'cp-2', 'cp-3'];

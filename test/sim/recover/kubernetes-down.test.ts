@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { connectKube } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import type { TestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import type { TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 0 };
 const etcd = { subnet: { $patch: 'delete' }, advertisedSubnets: ['127.0.0.0/8'] };

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { faultFrom } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
-import { faultsOf } from '../site/expect-exit.ts';
-import { isExhaustive } from '../site/sampling.ts';
-import { etcdMemberNames, withInstalledCluster } from '../site/visit-cluster.ts';
-import { wipesOf } from '../site/visit-site.ts';
+import { faultsOf } from '../harness/expect-exit.ts';
+import { isExhaustive } from '../harness/sampling.ts';
+import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
+import { wipesOf } from '../harness/with-test-rack.ts';
 
 const spares = 2;
 

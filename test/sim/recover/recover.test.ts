@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '../../../core/values/millis.ts';
-import { expectExit, faultsOf } from '../site/expect-exit.ts';
-import { followRunbook } from '../site/follow-runbook.ts';
-import type { CommandRun } from '../site/start-site.ts';
-import { etcdMemberNames, withInstalledCluster } from '../site/visit-cluster.ts';
-import { wipesOf } from '../site/visit-site.ts';
+import { expectExit, faultsOf } from '../harness/expect-exit.ts';
+import { followRunbook } from '../harness/follow-runbook.ts';
+import type { CommandRun } from '../harness/start-test-rack.ts';
+import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
+import { wipesOf } from '../harness/with-test-rack.ts';
 
 const atCluster = (number: number, visit: Parameters<typeof withInstalledCluster>[2]) =>
   withInstalledCluster(number, { controlPlanes: 3, workers: 0 }, visit);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 

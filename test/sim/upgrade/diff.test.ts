@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { MachineDifferences } from '../../../agent/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { editConfig } from '../site/edit-config.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { type TestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { editConfig } from '../harness/edit-config.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { type TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 1 };
 

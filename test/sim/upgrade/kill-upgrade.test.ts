@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { isExhaustive, killPoints, sampleOne } from '../site/sampling.ts';
-import type { CommandRun, TestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { isExhaustive, killPoints, sampleOne } from '../harness/sampling.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 /**
  * Upgrades three control planes and three workers from each supported Talos version to the next. With

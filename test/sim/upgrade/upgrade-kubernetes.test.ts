@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { connectKube, type KubeClient } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import type { TestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import type { TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'kubernetes', '--yes'];

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import type { CommandRun, TestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 2, talosVersion: 'v1.11.6', kubernetesVersion: 'v1.34.1' };
 const names = ['cp-1', 'node-1', 'node-2'];

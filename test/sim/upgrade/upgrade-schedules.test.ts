@@ -4,11 +4,11 @@ import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { MachineFault } from '../../../simulator/scenario.ts';
-import { describeRun, expectExit, faultsOf } from '../site/expect-exit.ts';
-import { isExhaustive, sampleOne } from '../site/sampling.ts';
-import { secondComputerWithKeys } from '../site/second-computer.ts';
-import type { CommandRun, TestRack } from '../site/start-site.ts';
-import { withTestRack } from '../site/visit-site.ts';
+import { describeRun, expectExit, faultsOf } from '../harness/expect-exit.ts';
+import { isExhaustive, sampleOne } from '../harness/sampling.ts';
+import { secondComputerWithKeys } from '../harness/second-computer.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 const names = ['cp-1', 'cp-2', 'cp-3', 'node-1'] as const;

@@ -6,10 +6,10 @@ import { minutes } from '../../../core/values/millis.ts';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { RackScenario } from '../../../simulator/scenario.ts';
 import { linstorAnswer } from '../../recorded/recorded-storage.ts';
-import { expectExit } from '../site/expect-exit.ts';
-import { secondComputerWithKeys } from '../site/second-computer.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../site/start-site.ts';
-import { withFault } from '../site/visit-site.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { secondComputerWithKeys } from '../harness/second-computer.ts';
+import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
+import { withFault } from '../harness/with-test-rack.ts';
 
 let number = 45;
 

@@ -4,7 +4,7 @@ import type { Row } from '../../screen/screen-row.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
 import { lengthOf } from '../../text/fit-text.ts';
 import { allPages } from '../all-pages.ts';
-import { startNavigation } from '../browser.ts';
+import { startNavigation } from '../navigation.ts';
 import type { PageName } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';

@@ -3,13 +3,13 @@ import { plural } from '../../../core/values/plural.ts';
 import { cutRow, type Row, type Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
 import { wrapText } from '../../text/fit-text.ts';
-import type { TerminalStyle } from '../../text/look.ts';
 import { printable } from '../../text/printable.ts';
+import type { TerminalStyle } from '../../text/terminal-style.ts';
 import { allPages } from '../all-pages.ts';
-import type { Navigation } from '../browser.ts';
+import type { Navigation } from '../navigation.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { contentAt, cursorIn } from '../visible-rows.ts';
-import { footerRows } from './last-rows.ts';
+import { footerRows } from './footer-rows.ts';
 import { renderRows } from './render-rows.ts';
 import { titleRow } from './title-row.ts';
 

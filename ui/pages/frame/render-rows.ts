@@ -1,9 +1,9 @@
 import type { Row, Segment } from '../../screen/screen-row.ts';
 import type { ScreenSize } from '../../screen/terminal-output.ts';
 import { fitText, lengthOf, wrapText } from '../../text/fit-text.ts';
-import type { TerminalStyle } from '../../text/look.ts';
 import { printable } from '../../text/printable.ts';
-import type { Navigation } from '../browser.ts';
+import type { TerminalStyle } from '../../text/terminal-style.ts';
+import type { Navigation } from '../navigation.ts';
 import { type Cell, type PageContent, type PageRow, textOf } from '../page.ts';
 import { cursorIn } from '../visible-rows.ts';
 import { type Fitted, fitColumns, gap, minColumnWidth } from './fit-columns.ts';

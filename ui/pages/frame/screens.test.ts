@@ -6,7 +6,7 @@ import { foldView } from '../../run/fold-view.ts';
 import { emptyView, type RunView } from '../../run/run-view.ts';
 import { macOf, stamp } from '../../testing/sample-run.ts';
 import { allPages } from '../all-pages.ts';
-import { goTo, startNavigation } from '../browser.ts';
+import { goTo, startNavigation } from '../navigation.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { renderPage } from './render-page.ts';

@@ -3,11 +3,11 @@ import { plural } from '../../../core/values/plural.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
 import { remainingTime } from '../../run/remaining-time.ts';
 import type { RunView } from '../../run/run-view.ts';
-import { subcommandOf } from '../../run/verb-of.ts';
+import { subcommandOf } from '../../run/subcommand-of.ts';
 import type { Row } from '../../screen/screen-row.ts';
 import { cutText, lengthOf } from '../../text/fit-text.ts';
-import type { TerminalStyle } from '../../text/look.ts';
-import type { PageState } from '../browser.ts';
+import type { TerminalStyle } from '../../text/terminal-style.ts';
+import type { PageState } from '../navigation.ts';
 import { isRunActive, type RackFacts } from '../rack-facts.ts';
 
 /** Renders the title: rack, run and problem count. On a narrow terminal the run is truncated, never the count. */

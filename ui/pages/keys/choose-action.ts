@@ -1,9 +1,9 @@
-import type { Navigation } from '../browser.ts';
+import type { Navigation } from '../navigation.ts';
 import type { PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { type Action, actions, isOffered } from './actions.ts';
-import { stripApprovals } from './asking-again.ts';
 import type { KeyResult } from './key-press.ts';
+import { stripApprovals } from './strip-approvals.ts';
 
 /**
  * Builds the command of the action bound to this key, for the selected or marked machines. Read-only actions run

@@ -1,4 +1,4 @@
-import type { Navigation } from '../browser.ts';
+import type { Navigation } from '../navigation.ts';
 
 /** The keys that have a name. All others are identified by their text. */
 export type KeyName =

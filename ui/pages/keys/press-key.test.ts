@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../core/values/millis.ts';
-import { type Navigation, startNavigation } from '../browser.ts';
+import { type Navigation, startNavigation } from '../navigation.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { actions } from './actions.ts';
 import type { KeyEffect, KeyName, KeyPress } from './key-press.ts';

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../core/values/millis.ts';
-import type { TerminalStyle } from '../../text/look.ts';
+import type { TerminalStyle } from '../../text/terminal-style.ts';
 import { allPages } from '../all-pages.ts';
-import { goTo, type Navigation, type PageState, type Proposal } from '../browser.ts';
+import { goTo, type Navigation, type PageState, type Proposal } from '../navigation.ts';
 import type { PageRow } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { contentAt, cursorIn } from '../visible-rows.ts';

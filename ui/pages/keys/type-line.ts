@@ -1,5 +1,5 @@
 import { allPages } from '../all-pages.ts';
-import { goTo, type InputLine, type Navigation } from '../browser.ts';
+import { goTo, type InputLine, type Navigation } from '../navigation.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import type { KeyPress, KeyResult } from './key-press.ts';
 import { splitWords } from './split-words.ts';

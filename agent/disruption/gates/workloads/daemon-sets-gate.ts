@@ -3,7 +3,7 @@ import { type Gate, type GateVerdict, pass, wait } from '../../../../core/plan/g
 import { plural } from '../../../../core/values/plural.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
 import { ownersOf, type Pod, podName } from '../../drain/pod.ts';
-import { memoizeFilter } from './filter-once.ts';
+import { memoizeFilter } from './memoize-filter.ts';
 
 const isUnreadyDaemonSetPod = (pod: Pod): boolean =>
   pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') !== true &&

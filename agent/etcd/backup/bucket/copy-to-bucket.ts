@@ -4,7 +4,7 @@ import { defineFault } from '../../../../core/fault.ts';
 import type { Files } from '../../../../core/ports.ts';
 import type { RetentionPolicy } from '../../../../core/rack-spec/keys/backups.ts';
 import { parseBackupTime } from '../backup-name.ts';
-import { backupsPastRetention } from '../outlived-backups.ts';
+import { backupsPastRetention } from '../retention.ts';
 import type { Bucket } from './open-bucket.ts';
 
 const copyDiffers = defineFault<{ address: string }>('agent/copy-differs', {

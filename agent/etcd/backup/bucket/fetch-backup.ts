@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { EtcdSnapshot } from '../../../../cluster/index.ts';
 import { defineFault, Fault } from '../../../../core/fault.ts';
-import { type BackupPorts, verifyBackup } from '../read-backup.ts';
+import { type BackupPorts, verifyBackup } from '../verify-backup.ts';
 import { listBucketBackups } from './copy-to-bucket.ts';
 import type { Bucket } from './open-bucket.ts';
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { defineFault } from '../../../../core/fault.ts';
 import type { Clock, HttpDownload, OpenHttp, ReadableFile } from '../../../../core/ports.ts';
 import type { BucketSettings } from '../../../../core/rack-spec/keys/backups.ts';
-import type { BucketCredentials } from '../../../../rack/memory/sealed/bucket-login.ts';
+import type { BucketCredentials } from '../../../../rack/memory/secrets/bucket-credentials.ts';
 import { type BucketRequest, signRequest } from './sign-request.ts';
 
 const bucketRefused = defineFault<{ address: string; says: string }>('agent/bucket-refused', {

@@ -1,7 +1,7 @@
 import { defineFault } from '../../../../core/fault.ts';
 import type { Clock, Files, OpenHttp } from '../../../../core/ports.ts';
 import type { RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
-import { type BucketCredentials, readBucketCredentials } from '../../../../rack/memory/sealed/bucket-login.ts';
+import { type BucketCredentials, readBucketCredentials } from '../../../../rack/memory/secrets/bucket-credentials.ts';
 import { type Bucket, openBucket } from './open-bucket.ts';
 
 const bucketLoginMissing = defineFault<{ endpoint: string }>('agent/bucket-login-missing', {

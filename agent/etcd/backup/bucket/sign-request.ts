@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import type { BucketCredentials } from '../../../../rack/memory/sealed/bucket-login.ts';
+import type { BucketCredentials } from '../../../../rack/memory/secrets/bucket-credentials.ts';
 
 export interface BucketRequest {
   readonly method: 'GET' | 'PUT' | 'DELETE';

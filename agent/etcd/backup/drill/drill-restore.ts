@@ -3,7 +3,7 @@ import { defineFault } from '../../../../core/fault.ts';
 import type { Clock, InScratchFolder, RunProgram } from '../../../../core/ports.ts';
 import { findBackups, isFutureDated, type StoredBackup } from '../list-backups.ts';
 import { openBackup } from '../open-backup.ts';
-import { type BackupPorts, verifyBackup } from '../read-backup.ts';
+import { type BackupPorts, verifyBackup } from '../verify-backup.ts';
 import { type LastDrill, saveLastDrill } from './last-drill.ts';
 import { recordingFailure } from './last-failure.ts';
 import { restoreFailed, restoreWithEtcd } from './restore-with-etcd.ts';

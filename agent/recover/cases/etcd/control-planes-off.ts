@@ -1,12 +1,12 @@
 import { blocked, done, type Step } from '../../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
-import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine.ts';
-import { requirePowerControl } from '../../../../rack/power/ensure-switched.ts';
-import { powerOnStep } from '../../../../rack/power/switch-on.ts';
+import { ensureMachine } from '../../../../rack/machines/matching/ensure-machine.ts';
+import { powerOnStep } from '../../../../rack/power/power-on.ts';
+import { requirePowerControl } from '../../../../rack/power/require-power-control.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { bootTimeout, bringBackStepId } from '../../looking/look-at-switches.ts';
+import { bootTimeout, bringBackStepId } from '../../inspect/inspect-power-states.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
 import { quorumLost } from './quorum-lost.ts';
 

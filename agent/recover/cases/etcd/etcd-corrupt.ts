@@ -2,11 +2,11 @@ import { corruptMembers } from '../../../../rack/access/corrupt-members.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
 import { corruptMemberPlan } from '../../../etcd/member/corrupt-member-plan.ts';
-import { memberDeps } from '../../../etcd/member/member-site.ts';
+import { memberDeps } from '../../../etcd/member/member-deps.ts';
 import { responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
-import { manualRecovery } from '../by-hand.ts';
+import { manualRecovery } from '../manual-recovery.ts';
 
 const errorsOf = ({ machines }: RecoveryFacts) => [
   ...new Set(machines.flatMap(({ etcd }) => responseOf(etcd)?.errors ?? [])),

@@ -1,11 +1,11 @@
 import { type Millis, minutes } from '../../../../core/values/millis.ts';
-import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine.ts';
+import { ensureMachine } from '../../../../rack/machines/matching/ensure-machine.ts';
 import { runReboot } from '../../../power/reboot/run-reboot.ts';
 import { responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
-import { perMachineCase } from '../ailment.ts';
-import { manualRecovery } from '../by-hand.ts';
+import { manualRecovery } from '../manual-recovery.ts';
+import { perMachineCase } from '../per-machine-case.ts';
 import { quorumLost } from './quorum-lost.ts';
 
 /** Long enough for a leader election, or for a switch port to start forwarding again. */

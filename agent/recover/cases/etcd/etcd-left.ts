@@ -2,7 +2,7 @@ import { runReboot } from '../../../power/reboot/run-reboot.ts';
 import { responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
-import { perMachineCase } from '../ailment.ts';
+import { perMachineCase } from '../per-machine-case.ts';
 
 /**
  * A running control plane is not an etcd member. It rejoins automatically on its next boot, so it cannot be treated as

@@ -1,6 +1,6 @@
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
-import { memberDeps } from '../../../etcd/member/member-site.ts';
+import { memberDeps } from '../../../etcd/member/member-deps.ts';
 import { stuckMemberPlan } from '../../../etcd/member/stuck-member-plan.ts';
 import { responseOf } from '../../../status/cluster-facts.ts';
 import { type EtcdMemberState, etcdMembership } from '../../../status/etcd-membership.ts';

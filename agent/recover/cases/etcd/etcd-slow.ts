@@ -2,14 +2,14 @@ import { blocked, done, type Step, todo } from '../../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../../rack/access/cluster-access.ts';
-import { ensureMachine } from '../../../../rack/machines/choosing/ensure-machine.ts';
+import { ensureMachine } from '../../../../rack/machines/matching/ensure-machine.ts';
 import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
 import { forfeitEtcdLeadership } from '../../../disruption/forfeit-leadership.ts';
 import { etcdLeader } from '../../../upgrade/talos/etcd-leader.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
-import { perMachineCase } from '../ailment.ts';
-import { manualRecovery } from '../by-hand.ts';
+import { manualRecovery } from '../manual-recovery.ts';
+import { perMachineCase } from '../per-machine-case.ts';
 
 /** One or two slow syncs can be caused by a defragmentation or by unpacking an image. */
 const slowSyncThreshold = 3;

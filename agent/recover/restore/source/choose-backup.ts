@@ -2,7 +2,7 @@ import type { EtcdSnapshot } from '../../../../cluster/index.ts';
 import { Fault } from '../../../../core/fault.ts';
 import type { Clock } from '../../../../core/ports.ts';
 import { findBackups, isFutureDated, type StoredBackup } from '../../../etcd/backup/list-backups.ts';
-import { type BackupPorts, verifyBackup } from '../../../etcd/backup/read-backup.ts';
+import { type BackupPorts, verifyBackup } from '../../../etcd/backup/verify-backup.ts';
 
 /** A backup that was just verified. */
 export interface VerifiedBackup extends StoredBackup {

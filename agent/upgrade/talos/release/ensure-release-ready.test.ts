@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { faultFrom } from '../../../../core/fault.ts';
-import { healthySpec } from '../../../../installer/checks/testing/healthy-rack.ts';
+import { healthySpec } from '../../../../installer/preflight/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
-import type { ObservedMachine } from '../look-at-systems.ts';
+import type { ObservedMachine } from '../inspect-machines.ts';
 import { ensureReleaseReady } from './ensure-release-ready.ts';
 
 const built = { image: { extensions: ['drbd'] }, disks: [] };

@@ -1,9 +1,9 @@
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import { installerExtensions, kernelModulesIn } from '../../../../talos/index.ts';
 import { drbdDevices } from '../../../disruption/gates/drbd-devices.ts';
-import { readConfig } from '../../../status/drift/read-running.ts';
-import type { ObservedMachine } from '../look-at-systems.ts';
-import { noticeFor, type ReleaseFacts, releaseNotReady, releaseRequirements } from './release-needs.ts';
+import { readConfig } from '../../../status/drift/read-config.ts';
+import type { ObservedMachine } from '../inspect-machines.ts';
+import { noticeFor, type ReleaseFacts, releaseNotReady, releaseRequirements } from './release-requirements.ts';
 
 /**
  * Checks that each machine meets the requirements of the target Talos version. It runs before the confirmation prompt,

@@ -1,7 +1,7 @@
 import { defineFault } from '../../../../core/fault.ts';
 import { minorOf, newestKnownTalos } from '../../../../core/rack-spec/supported-versions.ts';
-import type { ObservedMachine } from '../look-at-systems.ts';
-import { minorNumber } from './talos-age.ts';
+import type { ObservedMachine } from '../inspect-machines.ts';
+import { minorNumber } from './talos-version.ts';
 
 const pathRefused = defineFault<{ name: string; from: string; to: string; next: string; isAhead: boolean }>(
   'agent/upgrade-path',

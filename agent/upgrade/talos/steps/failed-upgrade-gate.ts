@@ -2,9 +2,9 @@ import { defineFault } from '../../../../core/fault.ts';
 import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import { type Gate, pass, stop } from '../../../../core/plan/gate.ts';
 import type { UseKube } from '../../../../rack/access/cluster-access.ts';
-import { upgradeStepId } from '../../../../rack/memory/machine-past.ts';
-import { hasFallenBack, upgradeStartedAnnotation } from '../../../disruption/begun-mark.ts';
+import { upgradeStepId } from '../../../../rack/memory/machine-history.ts';
 import { upgradeFailedAnnotation, upgradeFailureOf } from '../../../disruption/cordon.ts';
+import { hasFallenBack, upgradeStartedAnnotation } from '../../../disruption/upgrade-started-annotation.ts';
 import type { UpgradePolicy } from '../../upgrade-policy.ts';
 
 const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrade-failed-elsewhere', {

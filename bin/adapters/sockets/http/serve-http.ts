@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Endpoint, HttpRequest, HttpResponse, Listener } from '../../../../core/ports.ts';
-import { takeInherited } from '../inherited-sockets.ts';
 import { openPortFault } from '../open-port-fault.ts';
-import { limitConnections } from './bound-connections.ts';
-import { createStreamThrottle } from './one-at-a-time.ts';
+import { takeInherited } from '../socket-activation.ts';
+import { limitConnections } from './limit-connections.ts';
+import { createStreamThrottle } from './throttle-streams.ts';
 
 /**
  * Firmware draws its screen between HEAD and GET and treats a closed connection as a failure (edk2#9920). Node's

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../../../core/ports.ts';
 import { renderIpv4 } from '../../../../core/values/ipv4.ts';
-import { DatagramSlots, maxBatchSize } from './datagram-rooms.ts';
+import { DatagramSlots, maxBatchSize } from './datagram-slots.ts';
 import type { NativeBatches } from './native-sockets.ts';
 
 /** Receives the datagrams queued on a socket, many per system call. */

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../../../core/ports.ts';
 import { parseIpv4 } from '../../../../core/values/ipv4.ts';
-import { DatagramSlots, maxBatchSize, slotBytes } from './datagram-rooms.ts';
+import { DatagramSlots, maxBatchSize, slotBytes } from './datagram-slots.ts';
 import type { NativeBatches } from './native-sockets.ts';
 
 /** Queues datagrams until the end of the current tick and sends them in one system call. */

@@ -1,8 +1,8 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import type { Endpoint, UdpOptions, UdpSocket } from '../../../../core/ports.ts';
-import { takeInherited } from '../inherited-sockets.ts';
 import { openPortFault } from '../open-port-fault.ts';
+import { takeInherited } from '../socket-activation.ts';
 import { BatchReceiver } from './batch-receiver.ts';
 import { BatchSender } from './batch-sender.ts';
 import { type NativeSockets, nativeSockets, socketAddress } from './native-sockets.ts';

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { claimOf, onePodPerNode, podResources } from '../../pod-demands.ts';
+import { claimOf, onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService, type ServiceInstance } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule } from '../../values/value-rule.ts';

@@ -1,5 +1,5 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { hasMultipleReplicas, podResources } from '../../pod-demands.ts';
+import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';

@@ -1,7 +1,7 @@
 import { nats as component, natsChart } from '../../../catalog/nats/nats.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { hasMultipleReplicas, podResources } from '../../pod-demands.ts';
+import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';

@@ -1,5 +1,5 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { onePodPerNode, podResources } from '../../pod-demands.ts';
+import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';

@@ -1,5 +1,5 @@
 import { unquoted } from '../../chart/template-text.ts';
-import { claimOf, podResources } from '../../pod-demands.ts';
+import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';

@@ -1,7 +1,7 @@
 import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { onePodPerNode, podResources } from '../../pod-demands.ts';
+import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import type { ServiceChart, ServiceInstance } from '../../service-kind.ts';
 import { quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 

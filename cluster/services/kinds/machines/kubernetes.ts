@@ -1,6 +1,6 @@
 import { cilium, ciliumChart } from '../../../catalog/cilium/cilium.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
-import { openToWorld } from '../../outside-access.ts';
+import { openToWorld } from '../../external-access.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { oneOf, replicaCountRule } from '../../values/value-rule.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { registries } from '../../../../core/rack-spec/keys/registries.ts';
-import { crdProblems } from '../../../../test/catalog/definition-problems.ts';
-import { allTemplateObjects } from '../../../../test/catalog/every-order.ts';
+import { allTemplateObjects } from '../../../../test/catalog/all-services.ts';
+import { crdProblems } from '../../../../test/catalog/crd-problems.ts';
 import { rackWith } from '../../../../test/catalog/rack-with.ts';
 import { digList, digText } from '../../../kube/kube-object.ts';
 

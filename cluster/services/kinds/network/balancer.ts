@@ -1,5 +1,5 @@
 import { haproxy } from '../../../catalog/haproxy/haproxy.ts';
-import { describeExternalAddress } from '../../outside-access.ts';
+import { describeExternalAddress } from '../../external-access.ts';
 import { defineService } from '../../service-kind.ts';
 import { port, targets } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';

@@ -1,5 +1,5 @@
-import { describeExternalAddress } from '../../outside-access.ts';
-import { claimOf } from '../../pod-demands.ts';
+import { describeExternalAddress } from '../../external-access.ts';
+import { claimOf } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { port, webServer } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';

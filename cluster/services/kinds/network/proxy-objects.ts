@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
-import { exposeWithLoadBalancer } from '../../outside-access.ts';
-import { onePodPerNode, podResources } from '../../pod-demands.ts';
+import { exposeWithLoadBalancer } from '../../external-access.ts';
+import { onePodPerNode, podResources } from '../../pod-resources.ts';
 
 interface Proxy {
   readonly name: string;

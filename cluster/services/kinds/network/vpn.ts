@@ -1,6 +1,6 @@
 import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
-import { exposeWithLoadBalancer } from '../../outside-access.ts';
-import { claimOf, podResources } from '../../pod-demands.ts';
+import { exposeWithLoadBalancer } from '../../external-access.ts';
+import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { host, port } from '../../values/address-rule.ts';
 import { amount } from '../../values/amount.ts';

@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import { readIdentities } from '../../../rack/memory/secrets/age-identities.ts';
+import { identityMissing } from '../../../rack/memory/secrets/secrets-faults.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { backUpEtcd, type EtcdBackup } from './back-up-etcd.ts';
+import type { BackupStepOptions } from './backup-step.ts';
+import { findNewestBackup } from './list-backups.ts';
+import type { CallMember } from './rank-snapshot-sources.ts';
+
+/** The rack's default backup directory. */
+export const backupDirectoryIn = (stateDirectory: string): string => join(stateDirectory, 'backups');
+
+/** Builds the dependencies of the pre-operation backup step. `avoid` lists machines known to be unreachable. */
+export function backupDeps(
+  rack: OpenRack,
+  avoid: readonly string[] = [],
+): Omit<BackupStepOptions, 'after' | 'take'> & { readonly take: (signal: AbortSignal) => Promise<EtcdBackup> } {
+  const { options, ports, cluster } = rack;
+  const { identityPath, stateDirectory, rackFile } = options;
+  const folder = backupDirectoryIn(stateDirectory);
+  const spec = { ...rackFile.spec, machines: rackFile.spec.machines.filter(({ name }) => !avoid.includes(name)) };
+  return {
+    clock: ports.clock,
+    newest: async () => (await findNewestBackup({ rack: spec.name, folder }, ports))?.takenAt,
+    async take(signal) {
+      const [first, ...others] = await readIdentities(identityPath, ports.files);
+      if (first === undefined) throw identityMissing({ path: folder, identityPath });
+      await ports.files.makeDirectory(folder, 0o700);
+      const failedMembers = new Set<string>();
+      const ask: CallMember = (entry, use) =>
+        cluster.talos(entry, use).catch((thrown: unknown) => {
+          failedMembers.add(entry.name);
+          throw thrown;
+        });
+      const backup = await backUpEtcd({ spec, ask, identities: [first, ...others], folder, signal }, ports);
+      const without =
+        failedMembers.size === 0 ? '' : ` (could not get a snapshot from ${[...failedMembers].join(', ')})`;
+      options.emit({ type: 'file.written', path: backup.path, what: `etcd backup${without}` });
+      return backup;
+    },
+  };
+}

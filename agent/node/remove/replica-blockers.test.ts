@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import type { StorageReading } from '../../../cluster/index.ts';
+import { resourcesResponse } from '../../../cluster/linstor/linstor-responses.ts';
+import { storageReading } from '../../../cluster/linstor/storage-reading.ts';
+import { drbdReading, linstorAnswer, linstorReading } from '../../../test/recorded/recorded-storage.ts';
+import { describeEvacuation, evacuationBlockers, nodeLostBlockers } from './replica-blockers.ts';
+
+const whole = linstorReading('view-resources-2-plus-tiebreaker');
+const on = (...nodes: string[]): StorageReading => ({
+  ...whole,
+  replicas: whole.replicas.filter(({ node }) => nodes.includes(node)),
+});
+
+describe('replicas on a node that is being removed', () => {
+  it('can move if they are healthy and another pool has no replica', () => {
+    expect(evacuationBlockers(whole, 'n1', new Map())).toEqual([]);
+    const pools = whole.pools.map((pool) => (pool.node === 'n3' ? { ...pool, name: 'bulk' } : pool));
+    expect(evacuationBlockers({ ...whole, pools }, 'n1', new Map())).toEqual([
+      'vol1 already has a replica on every node with its storage pool',
+    ]);
+  });
+
+  it.each([
+    ['a', []],
+    ['b', [expect.stringContaining('every failure domain')]],
+  ])('can move within their failure domain, but not into one that keeps a replica (%s)', (third, reasons) => {
+    const zones = new Map(Object.entries({ n1: 'a', n2: 'b', n3: third }));
+    const wished = new Map([['vol1', { count: 2, hasRules: false, zones }]]);
+    expect(evacuationBlockers(whole, 'n1', wished)).toEqual(reasons);
+  });
+
+  it.each(['disconnected', 'syncing', 'fresh'])('cannot move while LINSTOR shows them %s', (state) => {
+    expect(evacuationBlockers(linstorReading(`view-resources-${state}`), 'n1', new Map())).toHaveLength(1);
+  });
+
+  it('are listed with the sync progress of the new replica', () => {
+    expect(describeEvacuation(linstorReading('view-resources-syncing'), 'n1')).toMatch(
+      /^1 resource remaining: vol1 \(SyncTarget\(.*%\) on n2\)$/,
+    );
+  });
+});
+
+describe('replicas on a dead node', () => {
+  it('can be discarded if the remaining replicas are healthy and have quorum', () => {
+    expect([whole, drbdReading('04')].flatMap((reading) => nodeLostBlockers(reading, 'n1'))).toEqual([]);
+  });
+
+  // The scores are DRBD's promotion scores in recordings 09 and 06.
+  it.each([
+    [10_102, []],
+    [0, [expect.stringContaining('may be outdated')]],
+  ])('can be discarded with one replica left only if DRBD would promote it (score %i)', (score, reasons) => {
+    const told = JSON.stringify(linstorAnswer('view-resources-2-plus-tiebreaker'));
+    const scored: unknown = JSON.parse(told.replaceAll('"connections"', `"promotion_score":${score},"connections"`));
+    const { replicas } = storageReading({ nodes: [], pools: [], resources: resourcesResponse.parse(scored) });
+    expect(nodeLostBlockers({ ...whole, replicas }, 'n1')).toEqual(reasons);
+  });
+
+  it.each([
+    [on('n1', 'n3'), /its only replica/],
+    [on('n1', 'n2'), /no quorum/],
+    [linstorReading('view-resources-syncing'), /is marked DISK_ADD/],
+    [drbdReading('06'), /says of/],
+  ])('are kept if they may be the last UpToDate ones (%#)', (reading, why) => {
+    expect(nodeLostBlockers(reading, 'n1').join()).toMatch(why);
+  });
+});

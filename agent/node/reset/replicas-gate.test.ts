@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest';
+import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
+import { pass } from '../../../core/plan/gate.ts';
+import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { localVolume } from '../../../test/fakes/local-volume.ts';
+import { StorageRack } from '../../../test/fakes/storage-rack.ts';
+import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
+import { replicasGate } from './replicas-gate.ts';
+import { type ResetDeps, resetPlan } from './reset-plan.ts';
+
+const whole = linstorAnswer('view-resources-2-plus-tiebreaker') as readonly object[];
+const usual = {
+  ...{
+    nodes: linstorAnswer('nodes-online'),
+    resources: whole as unknown,
+    isKubeReachable: true,
+    local: [] as KubeObject[],
+  },
+  ...{ devices: ['drbd1000'], signatures: ['gpt'], pool: 'data', offlineBecause: undefined as string | undefined },
+};
+
+function planFor(given: Partial<typeof usual>) {
+  const { nodes, resources, local, isKubeReachable, devices, signatures, pool, offlineBecause } = {
+    ...usual,
+    ...given,
+  };
+  const { spec, client, clock } = new StorageRack({ pools: [{ name: pool, disks: { model: 'a' } }] });
+  const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
+  const list: KubeClient['list'] = async (version, kind) =>
+    kind === 'PersistentVolume' ? local : client.list(version, kind);
+  const kube = <T>(use: (client: KubeClient) => T) =>
+    use({ ...client, list, askService: async ({ path }) => answers[path] ?? linstorAnswer('view-storage-pools') });
+  const disks = ['sda', ...devices].map((name) => ({ name, serial: name, signatures }));
+  const find = async () => ({ mode: 'configured', bootMark: 'b1', systemDisk: 'sda', disks }) as never;
+  const entry = spec.machines[0]!;
+  return resetPlan({
+    ...{ entry, etcd: {}, isRunning: true, kube: isKubeReachable ? kube : undefined },
+    claim: { step: { id: 'claim' }, gate: { check: async () => pass } },
+    copies: replicasGate(entry, { find, kube, clock }, { offlineBecause }),
+    machine: {
+      find,
+      approved: 'serial sda',
+      forget: async () => {},
+      reset: () => Promise.reject(new Error('is wiped')),
+    },
+  } as unknown as ResetDeps);
+}
+
+const alone = { resources: whole.slice(0, 1) };
+const allowed = { ...alone, offlineBecause: 'scratch' };
+const inLocalPool = { resources: [], devices: [], local: [localVolume('orders', 'n1')] };
+const evacuated = [{ name: 'n1', connection_status: 'ONLINE', flags: ['EVACUATE'] }];
+
+it.each<[string, string, Partial<typeof usual>]>([
+  ['whose replicas are UpToDate elsewhere', 'is wiped', {}],
+  ['that was evacuated', 'is wiped', { nodes: evacuated, resources: [], devices: [] }],
+  ['with a disconnected peer', 'does not say', { resources: linstorAnswer('view-resources-disconnected') }],
+  ['with a device that LINSTOR does not list', 'no LINSTOR knows', { resources: [] }],
+  ['whose LINSTOR lists nothing yet', 'does not know n1', { nodes: [], resources: [], devices: [] }],
+  ['with DRBD and without Kubernetes', 'DRBD is in use', { isKubeReachable: false }],
+  ['with a local volume', 'its only copy there', { ...alone, devices: [] }],
+  ['with an only replica on a data disk, given --offline-volumes', 'is wiped', allowed],
+  [
+    'with an only replica, and LVM on its system disk',
+    'may be on the system disk',
+    { ...allowed, signatures: ['lvm2-pv on sda7'] },
+  ],
+  ['with an only replica in an unmanaged pool', 'may be on the system disk', { ...allowed, pool: 'other' }],
+  ['with a volume in a local pool', 'shop/orders has its only copy there', inLocalPool],
+  ['with a volume in a local pool, given --offline-volumes', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
+  [
+    'with a local pool that may be on its system disk',
+    'may be on the system disk',
+    { ...inLocalPool, offlineBecause: 'scratch', signatures: ['zfs on sda7'] },
+  ],
+])('the reset of a machine %s ends with "%s"', async (_what, end, given) => {
+  await expect(applyStep(planFor(given).find(({ id }) => id === 'reset/n1')!)).rejects.toThrow(end);
+});
+
+it('evaluates the gate before the cordon and the etcd removal too', () => {
+  const asking = planFor({}).filter(({ gates = [] }) => gates.some(({ id }) => id === 'drbd'));
+  expect(asking.map(({ id }) => id)).toEqual(['cordon/n1', 'leave-etcd/n1', 'reset/n1']);
+});

@@ -1,0 +1,45 @@
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { parseTimestamp } from '../../../core/values/timestamp.ts';
+import type { PowerState } from '../../../pxe/index.ts';
+import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
+import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { identifiesInstalledMachine } from '../../node/remove-dead/fence.ts';
+import { isRemoved } from '../../node/replace/slot-of.ts';
+import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
+
+/** `starting` means that `recover` powered the machine on recently. */
+export type RecoveryPowerState = PowerState | 'starting';
+
+/** Large servers take ten minutes to boot. */
+export const bootTimeout: Millis = minutes(20);
+
+export const bringBackStepId = (name: string) => `bring-back/${name}`;
+
+/**
+ * Reads the power state of control planes that do not vote. Skips removed machines and entries that already describe a
+ * replacement.
+ */
+export async function inspectPowerStates(
+  rack: OpenRack,
+  machines: readonly MachineFacts[],
+): Promise<ReadonlyMap<string, RecoveryPowerState>> {
+  const away = machines
+    .filter(({ role, etcd }) => role === 'controlplane' && responseOf(etcd)?.hasLeader !== true)
+    .map(({ name }) => ensureMachine(rack.options.rackFile.spec, name))
+    .filter((entry) => !isRemoved(rack, entry.name) && identifiesInstalledMachine(rack, entry));
+  const states = new Map<string, RecoveryPowerState>();
+  // An unreachable power control blocks no case. Fencing reports it if it is needed.
+  const said = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(() => undefined)));
+  for (const [at, { name }] of away.entries()) if (said[at] !== undefined) states.set(name, said[at]);
+  return states;
+}
+
+async function stateOf(rack: OpenRack, entry: MachineSpec): Promise<RecoveryPowerState | undefined> {
+  const state = await (await rack.power(entry))?.status(rack.options.stop);
+  const last = rack.journal.entries.findLast(
+    ({ record }) => record.type === 'step.started' && record.step === bringBackStepId(entry.name),
+  );
+  const isRecent = rack.ports.clock.now().getTime() - (parseTimestamp(last?.at ?? '') ?? 0) < bootTimeout;
+  return state !== undefined && state !== 'off' && isRecent ? 'starting' : state;
+}

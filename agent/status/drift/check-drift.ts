@@ -1,0 +1,124 @@
+import { type Fault, faultFrom } from '../../../core/fault.ts';
+import { Journal } from '../../../core/journal/journal.ts';
+import { emptyRack, observe } from '../../../core/machines/rack.ts';
+import type { Clock, Files, Random } from '../../../core/ports.ts';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { inventoryPath } from '../../../rack/machines/inventory/inventory-path.ts';
+import { openInventory } from '../../../rack/machines/inventory/open-inventory.ts';
+import { readTalos } from '../../../rack/machines/inventory/read-talos.ts';
+import { type FindMachine, machineFinder } from '../../../rack/machines/matching/find-machine.ts';
+import { type RackMemory, rackMemory } from '../../../rack/memory/rack-memory.ts';
+import type { ClusterSecrets } from '../../../rack/memory/secrets/cluster-secrets.ts';
+import { noSecrets } from '../../../rack/memory/secrets/secrets-faults.ts';
+import { connectTalos, type TalosClient, type TalosKeys, type TalosSecrets } from '../../../talos/index.ts';
+import { compareMachine, type RunningMachine } from './compare-machine.ts';
+import { type MachineDifferences, requiredAction } from './difference.ts';
+import { dryRunConfig, readConfig } from './read-config.ts';
+
+/** Timeout for reading one machine's state. */
+const readTimeout: Millis = seconds(10);
+
+interface Ports {
+  readonly files: Files;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/**
+ * Reports each machine's drift from the rack file and the action that resolves it. Takes no lock and writes nothing, so
+ * it can run alongside an operation. Faults: `installer/no-secrets`, and those of opening the secrets and the journal.
+ */
+export async function checkDrift(
+  { spec, secrets, stateDirectory }: { spec: RackSpec; secrets: ClusterSecrets; stateDirectory: string },
+  ports: Ports,
+): Promise<readonly MachineDifferences[]> {
+  const [bundle, keys] = [await secrets.read(), await secrets.keys()];
+  if (bundle === undefined || keys === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
+  const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
+  const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
+  const rack = facts.reduce(observe, emptyRack);
+  const look = readTalos(secrets);
+  const find = machineFinder({ spec, rack: () => rack, look });
+  const memory = rackMemory(journal);
+  try {
+    // Read all machines in parallel before comparing: the comparison is CPU-bound and would make the reads time out.
+    const running = await Promise.all(
+      spec.machines.map((entry) => readOne(entry, { memory, find, keys }, ports.clock)),
+    );
+    const compared: MachineDifferences[] = [];
+    for (const [at, entry] of spec.machines.entries())
+      compared.push(await compareOne(entry, running[at], { spec, bundle, keys, memory }, ports));
+    return compared;
+  } finally {
+    look.close();
+  }
+}
+
+type Answer = RunningMachine | 'not installed' | Fault | undefined;
+
+async function readOne(
+  entry: MachineSpec,
+  { memory, find, keys }: { memory: RackMemory; find: FindMachine; keys: TalosKeys },
+  clock: Pick<Clock, 'sleep'>,
+): Promise<Answer> {
+  if (memory.hasCluster() && !memory.installOf(entry.name).isBegun) return 'not installed';
+  return withTimeout(readTimeout, clock, async (signal) => {
+    const observation = await find(entry, signal);
+    if (observation.mode === 'maintenance') return 'not installed';
+    const config = await withClient(observation.address, keys, (client) => readConfig(client, { signal }));
+    return config === undefined ? undefined : { observation, config };
+  });
+}
+
+async function compareOne(
+  entry: MachineSpec,
+  answer: Answer,
+  { spec, bundle, keys, memory }: { spec: RackSpec; bundle: TalosSecrets; keys: TalosKeys; memory: RackMemory },
+  { clock, random }: Ports,
+): Promise<MachineDifferences> {
+  const { name } = entry;
+  const unknown = (problem: string): MachineDifferences => ({ name, takes: 'unknown', differences: [], problem });
+  if (answer === 'not installed') {
+    const because = 'not installed; run rackwright node add';
+    return {
+      name,
+      takes: 'install',
+      differences: [{ part: 'machine', what: 'machine', wanted: entry.role, takes: 'install', because }],
+    };
+  }
+  if (answer === undefined) return unknown('its machine config is not available yet');
+  if ('code' in answer) return unknown(answer.message);
+  const asked = await withTimeout(readTimeout, clock, async (signal) => {
+    const { differences, config } = compareMachine(entry, answer, {
+      ...{ spec, random, secrets: bundle, sent: memory.sentConfig(name) },
+    });
+    const ask = (client: TalosClient) => dryRunConfig(config, differences, client, { signal });
+    return withClient(answer.observation.address, keys, ask);
+  });
+  return 'code' in asked ? unknown(asked.message) : { name, takes: requiredAction(asked), differences: asked };
+}
+
+async function withClient<T>(address: string, keys: TalosKeys, use: (client: TalosClient) => Promise<T>): Promise<T> {
+  const client = connectTalos({ address, keys });
+  return use(client).finally(() => client.close());
+}
+
+/** Runs `work` with a timeout, and returns its result or its fault. */
+async function withTimeout<T>(
+  span: Millis,
+  clock: Pick<Clock, 'sleep'>,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T | Fault> {
+  const [late, over] = [new AbortController(), new AbortController()];
+  void clock.sleep(span, over.signal).then(() => late.abort());
+  try {
+    return await work(late.signal);
+  } catch (thrown) {
+    const fault = faultFrom(thrown);
+    if (fault.kind === 'bug') throw fault;
+    return fault;
+  } finally {
+    over.abort();
+  }
+}

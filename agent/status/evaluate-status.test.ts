@@ -1,0 +1,274 @@
+import { describe, expect, it } from 'vitest';
+import { createProgram, leafCommands } from '../../bin/create-program.ts';
+import { CliWorld } from '../../test/fakes/cli-world.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
+import { evaluateStatus, isProblem } from './evaluate-status.ts';
+import { nextCommands } from './next-commands.ts';
+import {
+  flux,
+  healthyCluster,
+  leaderless,
+  machines,
+  members,
+  memberView,
+  memory,
+  names,
+  nodes,
+  noResponse,
+  off,
+  running,
+  talosVersion,
+  worker,
+} from './testing/healthy-cluster.ts';
+
+const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: 'lab.kubeconfig', talosconfig: 'lab.talosconfig' });
+const troubles = (change: Partial<ClusterFacts>) =>
+  evaluateStatus({ ...healthyCluster, ...change }, next)
+    .filter(isProblem)
+    .map(({ kind, says, next: command = '' }) => [kind, says, command].join(' | '));
+
+const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
+  ['LINSTOR is unreachable', { storage: noResponse }, /^storage-silent \| .*no response/],
+  ['LINSTOR has no nodes', { storage: [] }, /^storage-silent \| .*lists no nodes/],
+  [
+    'a volume is degraded',
+    {
+      storage: ['cp-1', 'cp-2'].map((node) => ({
+        kind: 'volume',
+        name: 'pvc-a',
+        node,
+        state: '',
+        troubles: ['cp-2 is Outdated'],
+      })),
+    },
+    /^storage-unwell \| LINSTOR volume pvc-a: cp-2 is Outdated. \| rackwright storage status/,
+  ],
+  ['a restore is unfinished', { memory: { ...memory, isRestoring: true } }, /^restore-unfinished/],
+  ['all control planes are unreachable', { machines: machines(off, off, off) }, /^etcd-silent \| .*cp-1, cp-2, cp-3/],
+  [
+    'no machine is reachable',
+    { machines: machines().map((one) => ({ ...one, ...off })), kubernetes: noResponse },
+    /^rack-silent \| All 4 machines are unreachable/,
+  ],
+  [
+    'all members are reachable but there is no leader',
+    { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) },
+    /^etcd-leaderless \| .*with 3 members reachable/,
+  ],
+  [
+    'one control plane is dead',
+    { machines: machines({}, {}, off) },
+    /^etcd-member-away \| cp-3 is not participating in etcd; one more failure loses quorum. \| rackwright reset cp-3 lab.yaml --dead --dry-run/,
+  ],
+  [
+    'a member is partitioned from the others',
+    { machines: machines({}, {}, { etcd: leaderless(3) }) },
+    /^etcd-member-away \| cp-3 .* cannot reach the other members.* service etcd$/,
+  ],
+  [
+    'etcd is full',
+    { machines: machines({ etcd: { ...memberView(1), errors: ['memberID:1 alarm:NOSPACE'] } }) },
+    /^etcd-error \| .*NOSPACE.*etcd alarm list$/,
+  ],
+  [
+    'a control plane has left etcd',
+    {
+      machines: machines(...[1, 2].map((id) => ({ etcd: { ...memberView(id), members: members.slice(0, 2) } })), {
+        etcd: noResponse,
+      }),
+    },
+    /^etcd-not-a-member \| cp-3/,
+  ],
+  [
+    'a member is still a learner',
+    {
+      machines: machines(
+        ...[1, 2, 3].map((id) => ({
+          etcd: { ...memberView(id), members: members.map((one) => ({ ...one, isLearner: one.id === 3n })) },
+        })),
+      ),
+    },
+    /^etcd-learner \| cp-3/,
+  ],
+  [
+    'a worker is unreachable only from this computer',
+    { machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }] },
+    /^machine-silent \| .* reported to Kubernetes .* \| rackwright describe machine node-1 lab.yaml$/,
+  ],
+  [
+    'a worker is dead',
+    {
+      machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }],
+      kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'no word' }) },
+    },
+    /^machine-silent \| node-1 is unreachable: no response.* \| rackwright reset node-1 lab.yaml --dead --dry-run$/,
+  ],
+  [
+    'a machine was never installed',
+    {
+      machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }],
+      memory: { ...memory, installed: new Set(names.slice(0, 3)) },
+    },
+    /^machine-not-installed \| node-1 .* \| rackwright node add lab.yaml --dry-run$/,
+  ],
+  [
+    'a machine has lost its config',
+    {
+      machines: [...machines().slice(0, 3), { ...worker, talos: { ...running, stage: 'maintenance', version: '' } }],
+    },
+    /^machine-lost-config \| node-1/,
+  ],
+  [
+    'a machine is booting',
+    {
+      machines: [
+        ...machines().slice(0, 3),
+        {
+          ...worker,
+          talos: { ...running, stage: 'booting', isReady: false, unmetConditions: ['time: not in sync'] },
+        },
+      ],
+    },
+    /^machine-not-ready \| node-1 is booting and not ready: time: not in sync/,
+  ],
+  [
+    'a machine runs another Talos version',
+    {
+      talosVersion: 'v1.14.0',
+      machines: machines().map((one) => ({
+        ...one,
+        talos: { ...running, version: one === worker ? talosVersion : 'v1.14.0' },
+      })),
+    },
+    /^machine-other-version \| node-1 runs Talos v1.13.9, .*v1.14.0. \| rackwright upgrade lab.yaml --dry-run$/,
+  ],
+  [
+    'a machine is frozen',
+    { memory: { ...memory, frozen: new Map([['node-1', 'it boots again and again']]) } },
+    /^machine-frozen \| .*again and again/,
+  ],
+  ['Kubernetes is unreachable', { kubernetes: noResponse }, /^kubernetes-silent \| .* -n 10.0.0.1 containers -k$/],
+  [
+    'a node is not Ready',
+    { kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'Node node-1: no' }) } },
+    /^node-not-ready \| Node node-1: no. \| kubectl --kubeconfig lab.kubeconfig describe node node-1$/,
+  ],
+  ['a node is missing', { kubernetes: { flux, nodes: nodes.slice(0, 3) } }, /^node-missing \| node-1/],
+  [
+    'a node is not in the rack file',
+    { kubernetes: { flux, nodes: [...nodes, { name: 'old', isCordoned: false }] } },
+    /^node-unknown \| Node old /,
+  ],
+  [
+    'a node is cordoned',
+    { kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: true }) } },
+    /^node-cordoned \| .*uncordon node-1$/,
+  ],
+  ['Flux is absent', { kubernetes: { nodes, flux: { kind: 'absent', reason: 'no source' } } }, /^flux-absent/],
+  ['Flux has failed', { kubernetes: { nodes, flux: { kind: 'failed', reason: 'no such host' } } }, /^flux-failed/],
+  [
+    'a certificate has expired',
+    { certificates: [{ name: 'client', daysLeft: -2, verdict: 'expired' }] },
+    /^certificate-expired \| A certificate expired 2 days ago/,
+  ],
+  [
+    'a certificate expires soon',
+    { certificates: [{ name: 'client', daysLeft: 8, verdict: 'ends-soon' }] },
+    /^certificate-ends-soon \| .* 8 days .* \| rackwright certs lab.yaml$/,
+  ],
+  [
+    'a certificate expires this week',
+    { certificates: [{ name: 'client', daysLeft: 7, verdict: 'ends-soon' }] },
+    /^certificate-ends-now \| .* 7 days/,
+  ],
+  [
+    'backups are scheduled and the last one is old',
+    { backups: { everyHours: 6, ageHours: 13 } },
+    /^backup-late \| .* every 6 hours, .* 13 hours old. \| rackwright backup etcd lab.yaml$/,
+  ],
+  ['backups are scheduled and there is none', { backups: { everyHours: 6 } }, /^backup-late \| .* there is none/],
+  ['the keys do not match', { keyProblems: [{ title: 'They are of another cluster' }] }, /^keys-refused/],
+  ['the journal is broken', { memory: { silence: 'broken at line 3' } }, /^journal-unreadable \| .*journal verify/],
+  [
+    'a step is unfinished',
+    { memory: { ...memory, unfinished: [{ id: 'upgrade/cp-1', command: 'rackwright upgrade lab.yaml' }] } },
+    /^step-unfinished \| .*upgrade\/cp-1.* \| rackwright upgrade lab.yaml$/,
+  ],
+];
+
+describe('evaluateStatus', () => {
+  it('summarizes each part of a healthy cluster and reports no problem', () => {
+    const lines = evaluateStatus(healthyCluster, next);
+    expect(new Set(lines.map(({ severity }) => severity))).toEqual(new Set(['ok']));
+    expect(lines.map(({ says }) => says)).toEqual([
+      '3/3 members healthy, quorum 2.',
+      '4/4 machines are ready and run Talos v1.13.9.',
+      '4/4 nodes are Ready.',
+      'Flux has applied main@sha1:a.',
+      'Next certificate expiry: 300 days (client).',
+      'No unfinished steps.',
+    ]);
+  });
+
+  it('reports lost quorum first, suggests recover, and suggests removing no member', () => {
+    const all = troubles({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: noResponse });
+    expect(all[0]).toMatch(
+      /^etcd-majority-lost \| .* 1\/3 members reachable, 2 required\..* at least 1 of cp-2, cp-3.* \| rackwright recover lab.yaml --dry-run$/,
+    );
+    expect(all.map((line) => line.split(' ')[0])).toEqual([
+      'etcd-majority-lost',
+      'kubernetes-silent',
+      'machine-silent',
+      'machine-silent',
+    ]);
+    expect(all.join()).not.toContain('--dead');
+  });
+
+  it.each(cases)('suggests a next command when %s', (_what, change, line) => {
+    expect(troubles(change)[0]).toMatch(line);
+  });
+
+  it('suggests only valid commands, also with a state directory', async () => {
+    const files = { rackFile: 'lab.yaml', kubeconfig: 'k', talosconfig: 't', state: '/state' };
+    const removed = [{ name: 'cp-9', macs: ['52:54:00:00:00:01'], at: '2026-01-01T00:00:00Z', isReplaced: true }];
+    const all = [...cases.map(([, change]) => change), { memory: { ...memory, removed }, workingPid: 7 }];
+    const lines = all.flatMap((change) => evaluateStatus({ ...healthyCluster, ...change }, nextCommands(files)));
+    const ours = new Set(lines.flatMap((line) => (line.next?.startsWith('rackwright ') ? [line.next] : [])));
+    expect(ours.size).toBeGreaterThan(10);
+    for (const line of ours) {
+      const program = createProgram({ world: new CliWorld(), typed: '', end: () => undefined }, '1.2.3');
+      for (const { command } of leafCommands(program)) command.action(() => undefined);
+      const words = (line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', ''));
+      await expect(program.parseAsync(words.slice(1), { from: 'user' }), line).resolves.toBeDefined();
+    }
+  });
+
+  it('reports a NotReady node once, with the reason from Kubernetes', () => {
+    const talos = { ...running, isReady: false, unmetConditions: ['nodeReady: node "node-1" status is not ready'] };
+    const lines = troubles({
+      machines: [...machines().slice(0, 3), { ...worker, talos }],
+      kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'Node node-1: no' }) },
+    });
+    expect(lines).toEqual([expect.stringMatching(/^node-not-ready/)]);
+  });
+
+  it('reports only how to resume for an interrupted install', () => {
+    const facts = {
+      machines: machines(off, off, off),
+      kubernetes: noResponse,
+      memory: { ...memory, isInstalling: true },
+    };
+    expect(troubles(facts)).toEqual([expect.stringMatching(/^install-unfinished \| .* \| rackwright up lab.yaml$/)]);
+  });
+
+  it('reports one problem for a machine that has lost its config', () => {
+    const talos = { stage: 'maintenance', isReady: false, unmetConditions: [], version: '' };
+    expect(troubles({ machines: [...machines().slice(0, 3), { ...worker, talos }] })).toHaveLength(1);
+  });
+
+  it('reports no problem for work in progress or a routine Flux reconciliation', () => {
+    const unfinished = [{ id: 'upgrade/cp-1' }];
+    const busy = { nodes, flux: { kind: 'busy', reason: 'Reconciling' } as const };
+    expect(troubles({ memory: { ...memory, unfinished }, workingPid: 7, kubernetes: busy })).toEqual([]);
+  });
+});

@@ -1,0 +1,98 @@
+import { type ClusterPart, clusterParts, type StatusLine, severities } from '../../core/status-line.ts';
+import { plural } from '../../core/values/plural.ts';
+import { backupRules } from './backup-rules.ts';
+import { type ClusterFacts, responseOf } from './cluster-facts.ts';
+import { etcdMembership } from './etcd-membership.ts';
+import { etcdRules } from './etcd-rules.ts';
+import { kubernetesRules } from './kubernetes-rules.ts';
+import { localStateRules } from './local-state-rules.ts';
+import { machineRules } from './machine-rules.ts';
+import type { NextCommands } from './next-commands.ts';
+import type { StatusRule } from './status-rule.ts';
+import { storageRules } from './storage-rules.ts';
+
+/** All status rules. Problems of equal severity are reported in this order. */
+const statusRules: readonly StatusRule[] = [
+  ...etcdRules,
+  ...machineRules,
+  ...kubernetesRules,
+  ...storageRules,
+  ...backupRules,
+  ...localStateRules,
+];
+
+/**
+ * Evaluates the facts: returns each problem with a suggested next command, most severe first, followed by a summary of
+ * each part.
+ */
+export function evaluateStatus(facts: ClusterFacts, next: NextCommands): readonly StatusLine[] {
+  // During the first install the machines are still at other addresses, so being unreachable is not a problem.
+  const isInstalling = responseOf(facts.memory)?.isInstalling === true;
+  const troubles = (isInstalling ? localStateRules : statusRules).flatMap(
+    ({ kind, part, severity, find }): StatusLine[] =>
+      // A quoted message may already end in a period.
+      find(facts, next).map(({ says, next: command }) => ({
+        ...{ severity, part, kind },
+        says: says.replace(/\.\.$/, '.'),
+        next: command,
+      })),
+  );
+  const summaries = (isInstalling ? [] : clusterParts).flatMap((part): StatusLine[] => {
+    const says = summaryOf[part](facts);
+    const isHealthy = !troubles.some((line) => line.part === part && isProblem(line));
+    return says === undefined ? [] : [{ severity: isHealthy ? 'ok' : 'notice', part, kind: 'summary', says }];
+  });
+  const rankOf = ({ severity }: StatusLine) => severities.indexOf(severity);
+  return [...troubles, ...summaries].toSorted((one, other) => rankOf(one) - rankOf(other));
+}
+
+/** Whether the line needs action from the operator. */
+export const isProblem = ({ severity }: StatusLine): boolean => severity === 'critical' || severity === 'warning';
+
+/** Summarizes the health of each part, shown even alongside its problems. Returns `undefined` if nothing is known. */
+const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | undefined>> = {
+  etcd(facts) {
+    const { members, voting, majority, hasLeader } = etcdMembership(facts);
+    if (!hasLeader) return undefined;
+    const voters = members.filter(({ isLearner }) => !isLearner).length;
+    return `${voting}/${voters} members healthy, quorum ${majority}.`;
+  },
+  machines({ machines, talosVersion }) {
+    const well = machines.filter((machine) => {
+      const talos = responseOf(machine.talos);
+      return talos?.stage === 'running' && talos.isReady && talos.version === talosVersion;
+    });
+    return `${well.length}/${machines.length} machines are ready and run Talos ${talosVersion}.`;
+  },
+  kubernetes({ kubernetes }) {
+    const nodes = responseOf(kubernetes)?.nodes;
+    if (nodes === undefined) return undefined;
+    return `${nodes.filter(({ problem }) => problem === undefined).length}/${nodes.length} nodes are Ready.`;
+  },
+  storage({ storage }) {
+    const volumes = responseOf(storage)?.filter(({ kind }) => kind === 'volume');
+    if (volumes === undefined) return undefined;
+    const count = (some: typeof volumes) => new Set(some.map(({ name }) => name)).size;
+    return `${count(volumes.filter(({ troubles }) => troubles.length === 0))}/${count(volumes)} volumes are healthy.`;
+  },
+  flux({ kubernetes }) {
+    const flux = responseOf(kubernetes)?.flux;
+    if (flux?.kind === 'applied') return `Flux has applied ${flux.revision}.`;
+    return flux?.kind === 'busy' ? `Flux is reconciling: ${flux.reason}.` : undefined;
+  },
+  certificates({ certificates: [first] }) {
+    return first === undefined
+      ? undefined
+      : `Next certificate expiry: ${plural(first.daysLeft, 'day')} (${first.name}).`;
+  },
+  backups({ backups }) {
+    if (backups?.ageHours === undefined) return undefined;
+    const { ageHours, drill } = backups;
+    const tried =
+      drill?.by === undefined ? 'a backup was last verified' : `a restore test with ${drill.by} last passed`;
+    return `The newest backup is ${plural(Math.round(ageHours), 'hour')} old${drill === undefined ? '' : `; ${tried} on ${drill.date}`}.`;
+  },
+  journal({ memory }) {
+    return responseOf(memory)?.unfinished.length === 0 ? 'No unfinished steps.' : undefined;
+  },
+};

@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import type { NodeDisks } from '../../../cluster/index.ts';
+import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
+import type { Disk, TalosObservation } from '../../../core/machines/machine.ts';
+import { barePool } from '../../../core/rack-spec/pools-of.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { evaluatePool, type PoolObservation } from './evaluate-pool.ts';
+
+const disk = (name: string, more: Partial<Disk> = {}): Disk => ({
+  ...{ name, path: `/dev/${name}`, serial: `S-${name}`, sizeBytes: 2_000n, transport: 'nvme' },
+  ...{ rotational: false, readOnly: false, signatures: [] },
+  ...more,
+});
+const free = (name: string) => ({ path: `/dev/${name}`, sizeBytes: 2_000 });
+const node = { name: 'n1', connection: 'ONLINE', flags: [] };
+const pool = { name: 'data', node: 'n1', kind: 'LVM_THIN', freeBytes: 9, totalBytes: 9, problems: [] };
+
+/** A machine with system disk `a` and data disks `b` and `c`. */
+const judge = (
+  disks: readonly Disk[] = [disk('a'), disk('b'), disk('c')],
+  linstor: Partial<NodeDisks> = {},
+  {
+    storage = [{ serial: 'S-b' }, { serial: 'S-c' }],
+    nodeAddresses = ['10.0.0.1'],
+    ...talos
+  }: Partial<TalosObservation & Pick<MachineSpec, 'storage'> & Pick<PoolObservation, 'nodeAddresses'>> = {},
+) =>
+  evaluatePool(
+    {
+      entry: { name: 'n1', role: 'worker', address: '10.0.0.1', disk: { serial: 'S-a' }, storage },
+      pool: barePool(storage),
+      isLocal: false,
+    },
+    {
+      talos: {
+        ...{ ...inMaintenance, mode: 'configured', address: '', links: [], systemDisk: 'a', disks },
+        ...{ addresses: [{ link: 'eth0', cidr: '10.0.0.1/24' }], ...talos },
+      },
+      nodeAddresses,
+      elsewhere: new Set(['naa.5']),
+      linstor: { nodes: [node], pools: [], free: [free('b'), free('c')], ...linstor },
+    },
+  );
+
+const refuses = (reason: RegExp) => ({ kind: 'refused', reasons: [expect.stringMatching(reason) as string] });
+
+describe('evaluatePool', () => {
+  it('selects every matching disk and identifies it by serial or WWID', () => {
+    expect(judge()).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
+    const both = { storage: [{ transport: 'sas' }] };
+    const disks = [disk('a'), disk('b', { transport: 'sas' }), disk('c', { transport: 'sas' })];
+    expect(judge(disks, {}, both)).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
+  });
+
+  it.each<[string, Partial<Disk>, RegExp]>([
+    ['a file system', { signatures: ['xfs'] }, /^\/dev\/c \(serial S-c\) holds xfs$/],
+    ['an unknown partition', { signatures: ['unknown on c1'] }, /holds unknown on c1/],
+    ['a device on top of it', { signatures: ['used by dm-3'] }, /holds used by dm-3/],
+    ['the serial of another disk', { serial: 'S-b' }, /no disk matches the storage selector \(serial S-c\)/],
+    ['a USB connection', { transport: 'usb' }, /attached by usb/],
+    ['a connection to another machine', { wwid: 'naa.5' }, /is also attached to another machine/],
+    ['write protection', { readOnly: true }, /is read-only/],
+    ['a different size in LINSTOR', { sizeBytes: 1_999n }, /different disk in LINSTOR: 2000 bytes/],
+  ])('refuses the whole pool when one disk has %s', (_what, more, reason) => {
+    const { kind, reasons } = judge([disk('a'), disk('b'), disk('c', more)]) as { kind: string; reasons: string[] };
+    expect(kind).toBe('refused');
+    expect(reasons[0]).toMatch(reason);
+  });
+
+  it('refuses a disk that LINSTOR does not list as free or lists with another serial', () => {
+    expect(judge(undefined, { free: [free('b')] })).toEqual(refuses(/^\/dev\/c .* is not listed as free by LINSTOR/));
+    const other = { ...free('c'), serial: 'S-d' };
+    expect(judge(undefined, { free: [free('b'), other] })).toEqual(refuses(/different disk .* serial S-d/));
+  });
+
+  it('never uses the system disk, even if it matches the selector and looks empty', () => {
+    const linstor = { free: [free('a'), free('b'), free('c')] };
+    expect(judge(undefined, linstor, { storage: [{ transport: 'nvme' }] })).toEqual(
+      refuses(/^\/dev\/a .* is the Talos system disk/),
+    );
+  });
+
+  it('leaves an existing pool unchanged and waits for an unhealthy one', () => {
+    expect(judge(undefined, { pools: [pool] })).toEqual({ kind: 'made' });
+    expect(judge(undefined, { pools: [{ ...pool, name: 'ssd' }] })).toEqual({ kind: 'other', pools: ['ssd'] });
+    expect(judge(undefined, { pools: [{ ...pool, node: 'n2' }] }).kind).toBe('free');
+    expect(judge(undefined, { pools: [{ ...pool, problems: ['no such VG'] }] }).kind).toBe('unclear');
+    expect(judge(undefined, { pools: [{ ...pool, totalBytes: 0 }] }).kind).toBe('unclear');
+  });
+
+  it.each([
+    ['the node is not registered in LINSTOR', judge(undefined, { nodes: [] })],
+    ['its satellite is offline', judge(undefined, { nodes: [{ ...node, connection: 'OFFLINE' }] })],
+    ['it is being evacuated', judge(undefined, { nodes: [{ ...node, flags: ['EVACUATE'] }] })],
+    ['a disk has not been probed', judge([disk('a'), disk('b', { isUnprobed: true }), disk('c')])],
+    ['the Node of that name is another machine', judge(undefined, {}, { nodeAddresses: ['10.0.0.2'] })],
+    ['it has no Kubernetes Node', judge(undefined, {}, { nodeAddresses: [] })],
+    ['it is in maintenance mode', judge(undefined, {}, { mode: 'maintenance' })],
+  ])('returns unclear while %s', (_what, verdict) => {
+    expect(verdict.kind).toBe('unclear');
+  });
+});

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
+import { barePool } from '../../../core/rack-spec/pools-of.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
+import { inspectPoolDisksStep } from './inspect-pool-disks.ts';
+
+const entry = { name: 'n1', role: 'worker', address: '', disk: {}, storage: [{ serial: 'D1' }] } as const;
+const running = { ...inMaintenance, mode: 'configured', address: '', links: [], systemDisk: 'vda' } as const;
+const addresses = [{ link: 'eth0', cidr: '10.0.0.1/24' }];
+const nodes = [{ name: 'n1', connection: 'ONLINE', flags: [] }];
+
+it('refuses a non-empty disk at once, unless LINSTOR may still be creating the pool of an earlier run', async () => {
+  const clock = new VirtualClock();
+  const told: string[] = [];
+  const stepOf = (wasAsked: boolean) =>
+    inspectPoolDisksStep({
+      ...{ entry, pool: barePool(entry.storage), isLocal: false, clock, wasAsked, timeout: minutes(5) },
+      look: async () => ({
+        ...{ talos: { ...running, addresses }, linstor: { nodes, pools: [], free: [] } },
+        ...{ nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() },
+      }),
+      tell: ({ kind }) => void told.push(kind),
+    });
+  const check = (step = stepOf(false)) =>
+    step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
+  expect([await check(), told]).toEqual([{ kind: 'done' }, ['refused']]);
+  const again = stepOf(true);
+  expect(await check(again)).toMatchObject({
+    kind: 'blocked',
+    reason: expect.stringContaining('still be creating') as string,
+  });
+  await clock.sleep(minutes(2));
+  expect([await check(again), told]).toEqual([{ kind: 'done' }, ['refused', 'refused']]);
+});

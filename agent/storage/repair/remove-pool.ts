@@ -1,0 +1,86 @@
+import { linstorRequests, type Replica, type StorageReading } from '../../../cluster/index.ts';
+import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
+import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
+import { minutes, seconds } from '../../../core/values/millis.ts';
+import { disconnectDetectionTime } from '../../disruption/volumes/evaluate-node-downtime.ts';
+import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-problems.ts';
+import type { RepairDeps } from './repair-deps.ts';
+import { repairRefused } from './repair-faults.ts';
+
+export interface PoolRef {
+  readonly node: string;
+  readonly pool: string;
+}
+
+const replicasInPool = ({ replicas }: StorageReading, { node, pool }: PoolRef): readonly Replica[] =>
+  replicas.filter((one) => one.node === node && one.volumes.some((volume) => volume.pool === pool));
+
+/**
+ * Lists why a pool cannot be removed. Each of its volumes must be healthy without this replica's data, and still
+ * connected to it.
+ */
+export const poolRemovalBlockers = (reading: StorageReading, place: PoolRef): readonly string[] => [
+  ...linstorNodeProblems(place.node, reading.nodes),
+  ...replicasInPool(reading, place).flatMap((replica) => {
+    const others = reading.replicas.filter((one) => one.resource === replica.resource && one !== replica);
+    if (!others.some(({ isDiskless, hasDrbd }) => hasDrbd && !isDiskless))
+      return [`${replica.resource} has its only replica in this pool`];
+    // Flags left by an interrupted removal must not block a retry.
+    const [problem] = drbdResourceProblems([...others, { ...replica, isDiskless: true, flags: [] }], reading.nodes);
+    return problem === undefined ? [] : [`${replica.resource}: ${problem}`];
+  }),
+];
+
+/**
+ * Deletes the replicas in a pool and removes the pool from LINSTOR. Does not wipe its disks. Fault
+ * `agent/repair-refused`.
+ */
+export function removePoolSteps(place: PoolRef, shown: StorageReading, deps: RepairDeps): Plan {
+  const { node, pool } = place;
+  const what = `pool ${pool} on ${node}`;
+  const isThere = ({ pools }: StorageReading) => pools.some((one) => one.node === node && one.name === pool);
+  const reasons = isThere(shown) ? poolRemovalBlockers(shown, place) : ['LINSTOR has no such pool'];
+  if (reasons.length > 0) throw repairRefused({ what, reasons });
+  const drops = replicasInPool(shown, place).map(({ resource }) =>
+    defineStep({
+      id: `drop-copy/${node}/${resource}`,
+      title: `Delete the replica of ${resource} on ${node}`,
+      ...{ machine: node, after: [], timeout: minutes(20), turn: { of: 'drop-copy', limit: 5 } },
+      check: async (_past, signal) =>
+        replicasInPool(await deps.read(signal), place).some((one) => one.resource === resource)
+          ? todo(`the replica is in ${what}`)
+          : done,
+      gates: [otherReplicasHealthyGate(resource, place, deps)],
+      apply: (_found, signal) => deps.tell(linstorRequests.makeDiskless(resource, node), signal),
+    }),
+  );
+  const forget = defineStep({
+    id: `forget-pool/${node}/${pool}`,
+    title: `Remove ${what} from LINSTOR`,
+    ...{ machine: node, after: drops.map(({ id }) => id), timeout: minutes(20) },
+    check: async (_past, signal) => (isThere(await deps.read(signal)) ? todo('the pool is still registered') : done),
+    apply: (_found, signal) => deps.tell(linstorRequests.deletePool(node, pool), signal),
+  });
+  return [...drops, forget];
+}
+
+const otherReplicasHealthyGate = (resource: string, place: PoolRef, { read, clock }: RepairDeps): Gate => ({
+  id: 'whole-elsewhere',
+  title: 'The other replicas stay connected and UpToDate for 25 seconds',
+  isFinal: true,
+  async check(_found, signal) {
+    const since = clock.monotonic();
+    for (;;) {
+      const isLast = clock.monotonic() - since >= disconnectDetectionTime;
+      const all = await read(signal);
+      const reading = { ...all, replicas: all.replicas.filter((one) => one.resource === resource) };
+      const reasons =
+        replicasInPool(reading, place).length === 0
+          ? ['LINSTOR no longer reports this replica']
+          : poolRemovalBlockers(reading, place);
+      if (reasons.length > 0) return stop(repairRefused({ what: resource, reasons }));
+      if (isLast) return pass;
+      await clock.sleep(seconds(5), signal);
+    }
+  },
+});

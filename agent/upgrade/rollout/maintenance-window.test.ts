@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { isInWindow, parseWindow } from '../../../core/values/time-window.ts';
+import { waitForMaintenanceWindow } from './maintenance-window.ts';
+
+const at = (hour: number, minute: number) => new Date(2026, 11, 17, hour, minute);
+const night = { from: 22 * 60, to: 4 * 60 };
+const past = { uncertain: false, confirmed: false };
+
+describe('a maintenance window', () => {
+  it('is parsed from two times of day', () => {
+    expect(parseWindow('22:00-04:00')).toEqual(night);
+    for (const wrong of ['22-4', '24:00-04:00', '22:60-04:00', '22:00-22:00', ''])
+      expect(parseWindow(wrong)).toBeUndefined();
+  });
+
+  it('may span midnight, and excludes its end time', () => {
+    expect([at(22, 0), at(0, 10), at(3, 59)].every((time) => isInWindow(night, time))).toBe(true);
+    expect([at(4, 0), at(12, 0), at(21, 59)].some((time) => isInWindow(night, time))).toBe(false);
+    expect(isInWindow({ from: 60, to: 120 }, at(1, 30))).toBe(true);
+  });
+
+  it('blocks a machine that has not started, but not one that has', async () => {
+    const step = (isBegun: boolean) =>
+      waitForMaintenanceWindow({
+        name: 'w-1',
+        after: [],
+        window: night,
+        clock: { now: () => at(12, 0) },
+        isBegun: () => isBegun,
+      });
+    const { signal } = new AbortController();
+    expect(await step(false).check(past, signal)).toEqual({ kind: 'blocked', reason: 'waiting until 22:00' });
+    expect(await step(true).check(past, signal)).toEqual({ kind: 'done' });
+  });
+});

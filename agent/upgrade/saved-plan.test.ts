@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
+import { changesSince } from './saved-plan.ts';
+
+const machine = (before: string, more: Partial<PlannedMachine> = {}): PlannedMachine => ({
+  name: 'cp-1',
+  role: 'controlplane',
+  from: '10.0.0.1',
+  address: '10.0.0.1',
+  macs: ['b', 'a'],
+  changes: [{ document: 'system', path: 'Talos', before, after: 'v1.13.9' }],
+  ...more,
+});
+const planOf = (...machines: readonly PlannedMachine[]): PlanView => ({
+  rack: 'lab',
+  digest: 'd',
+  machines,
+  steps: [],
+});
+const planned = planOf(machine('v1.13.8'));
+
+describe('a saved upgrade plan', () => {
+  it('stays valid while nothing has changed, and when it is partly done', () => {
+    expect(changesSince(planned, planOf(machine('v1.13.8', { macs: ['a', 'b'] })))).toEqual([]);
+    expect(changesSince(planned, planOf(machine('', { changes: [] })))).toEqual([]);
+  });
+
+  it.each<[string, PlannedMachine, string]>([
+    ['runs another version', machine('v1.13.7'), 'cp-1: Talos is now v1.13.7 and would become v1.13.9'],
+    [
+      'was replaced',
+      machine('v1.13.8', { macs: ['c'] }),
+      'cp-1 was controlplane without a UUID a b at 10.0.0.1 and is',
+    ],
+    ['is new', machine('v1.13.8', { name: 'cp-2' }), 'cp-2 is not in the plan'],
+  ])('is refused when a machine %s', (_what, now, sentence) => {
+    expect(changesSince(planned, planOf(now))).toEqual([expect.stringContaining(sentence)]);
+  });
+});

@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import type { TalosObservation } from '../../../../core/machines/machine.ts';
+import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../../core/values/millis.ts';
+import { machineUnreachable } from '../../../../rack/machines/machine-faults.ts';
+import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
+import { upgradeMachine } from './upgrade-machine.ts';
+
+const entry = { name: 'w-1', role: 'worker', address: '10.0.0.21', disk: {} } as MachineSpec;
+const told = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
+
+/** The step for a machine in this observed state, and the failures that it recorded. */
+function stepFor(see: () => Partial<TalosObservation>) {
+  const kept: string[] = [];
+  const clock = new VirtualClock();
+  const step = upgradeMachine({
+    ...{
+      entry,
+      clock,
+      after: [],
+      gates: [],
+      lastGates: [],
+      markBegun: async () => undefined,
+      hasGoneBack: () => false,
+      target: { version: 'v1.13.9', image: 'installer:v1.13.9' },
+    },
+    find: async () => ({ mode: 'configured', stage: 'running', bootMark: 'before', ...see() }) as TalosObservation,
+    talos: async () => ({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }) as never,
+    recordFailure: async (_entry, why) => {
+      kept.push(why);
+      return undefined;
+    },
+  });
+  return { clock, kept, check: () => step.check(told, new AbortController().signal) };
+}
+
+describe('replaceSystem, after the upgrade has started', () => {
+  it("does not retry after a fallback, and saves the machine's log", async () => {
+    const { check, kept } = stepFor(() => ({ version: 'v1.13.8', bootMark: 'after' }));
+    await expect(check()).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
+    expect(kept).toHaveLength(1);
+  });
+
+  it.each([
+    [
+      'is unreachable',
+      () => {
+        throw machineUnreachable({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
+      },
+      /unreachable/,
+    ],
+    ['hangs during shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
+  ])('fails for a machine that %s for longer than any firmware needs', async (_what, see, last) => {
+    const { check, clock, kept } = stepFor(see);
+    await check().catch(() => undefined);
+    await clock.sleep(minutes(24));
+    expect(kept).toEqual([]);
+    await check().catch(() => undefined);
+    await clock.sleep(minutes(2));
+    await expect(check()).rejects.toMatchObject({
+      code: 'agent/not-back',
+      message: expect.stringMatching(last) as string,
+    });
+    expect(kept).toHaveLength(1);
+  });
+});

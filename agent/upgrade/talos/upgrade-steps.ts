@@ -1,0 +1,124 @@
+import { type Gate, pass } from '../../../core/plan/gate.ts';
+import { done, type Step } from '../../../core/plan/step.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { fixKnownIssues } from '../../../installer/steps/fix-known-issues.ts';
+import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
+import { runsTarget } from '../../../rack/machines/upgrade-target.ts';
+import { readBootEntries } from '../../../talos/index.ts';
+import { cordonStepId, uncordonNode } from '../../disruption/cordon.ts';
+import { cordonAndDrain } from '../../disruption/cordon-and-drain.ts';
+import { apiAvailabilityGates } from '../../disruption/gates/api-availability-gate.ts';
+import { bootEntryGate } from '../../disruption/gates/boot-entry-gate.ts';
+import { shutdownGates } from '../../disruption/gates/shutdown-gates.ts';
+import { markUpgradeStarted } from '../../disruption/upgrade-started-annotation.ts';
+import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
+import { waitHealthy } from '../../disruption/wait-healthy.ts';
+import type { UpgradePolicy } from '../upgrade-policy.ts';
+import { failedUpgradeGate } from './steps/failed-upgrade-gate.ts';
+import { machineHealthyGate } from './steps/machine-healthy-gate.ts';
+import { upgradeMachine } from './steps/upgrade-machine.ts';
+import { findOnNewVersion } from './steps/watch-reboot.ts';
+import type { UpgradeDeps } from './upgrade-deps.ts';
+
+/** The upgrade steps of one machine, in sequence. `beside` lists all machines that go down together. */
+export function upgradeStepsFor(
+  entry: MachineSpec,
+  deps: UpgradeDeps,
+  policy: UpgradePolicy,
+  { after, beside }: { readonly after: readonly string[]; readonly beside: readonly string[] },
+): readonly Step[] {
+  const { name } = entry;
+  const { spec, target, cluster, find, clock, askEtcd, recordFailure, hasGoneBack } = deps;
+  const { kube, talos } = cluster;
+  const gates = [
+    ...shutdownGates(entry, deps, policy, beside),
+    ...apiAvailabilityGates(entry, deps),
+    failedUpgradeGate(name, kube, policy),
+  ];
+  const lastGates = gates.filter(({ id }) => id === 'drbd' || id === 'etcd-majority');
+  // A resumed run does not drain a machine that already runs the target version.
+  const unlessUpgraded = (step: Step): Step => ({
+    ...step,
+    check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
+  });
+  const drained = cordonAndDrain(entry, deps, after, beside)
+    .map((step) => (step.id === cordonStepId(name) ? withGate(machineHealthyGate(entry, deps), step) : step))
+    .map(unlessUpgraded);
+  const afterDrain = drained.slice(-1).map(({ id }) => id);
+  const upgrade = upgradeMachine({
+    entry,
+    target,
+    find,
+    talos,
+    clock,
+    recordFailure,
+    hasGoneBack,
+    gates,
+    lastGates,
+    after: afterDrain,
+    markBegun: (observation, signal) => kube((client) => markUpgradeStarted(client, name, observation, signal)),
+  });
+  const findUpgraded = findOnNewVersion({ entry, target, find, clock, recordFailure }, deps.isBegun);
+  const adapt = adaptConfig(entry, deps, { find: findUpgraded, after: [upgrade.id] });
+  const settle = waitHealthy(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [adapt.id] });
+  const uncordon = withGate(nextBootGate(entry, deps), uncordonNode(name, kube, [settle.id], { isRepaired: true }));
+  return [
+    ...drained,
+    upgrade,
+    adapt,
+    settle,
+    uncordon,
+    ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id]),
+  ];
+}
+
+const withGate = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
+
+/**
+ * Adds config that a newer Talos needs and the previous one did not support, such as a network probe when there is no
+ * gateway.
+ */
+function adaptConfig(
+  entry: MachineSpec,
+  { spec, cluster, recordConfig, tell }: UpgradeDeps,
+  { find, after }: { readonly find: FindMachine; readonly after: readonly string[] },
+): Step {
+  const adapt = fixKnownIssues({
+    spec: { ...spec, machines: [entry] },
+    after,
+    talos: cluster.talos,
+    recordConfig,
+    tell,
+  });
+  return {
+    ...adapt,
+    id: `mend/${entry.name}`,
+    title: `Adapt the machine config of ${entry.name} to the new Talos version`,
+    machine: entry.name,
+    // Longer than the limit for a machine to return, so that the more specific fault is reported.
+    timeout: minutes(30),
+    async check(past, signal) {
+      await find(entry, signal);
+      return adapt.check(past, signal);
+    },
+  };
+}
+
+/**
+ * Checks the boot entry before the uncordon. If `talos.version` is reverted after a failed upgrade, the machine runs
+ * the target version, but its default boot entry may still be the broken one.
+ */
+function nextBootGate(entry: MachineSpec, { cluster, find, target }: UpgradeDeps): Gate {
+  const gate = bootEntryGate(entry.name);
+  return {
+    ...gate,
+    holdsLater: true,
+    async check(_found, signal) {
+      // A dry run evaluates this before the reboot, when the pending entry may belong to this upgrade.
+      if (!runsTarget(await find(entry, signal), target)) return pass;
+      const entries = await cluster.talos(entry, (client) => readBootEntries(client, { signal }));
+      return gate.check({ entries, isWritten: false }, signal);
+    },
+  };
+}

@@ -1,0 +1,63 @@
+import { once } from 'node:events';
+import { createServer, type ServerResponse } from 'node:http';
+import { type AddressInfo, connect, type Socket } from 'node:net';
+import { afterEach, describe, expect, it } from 'vitest';
+import { type ConnectionLimits, limitConnections } from './limit-connections.ts';
+
+const open: { destroy(): void }[] = [];
+afterEach(() => {
+  for (const one of open.splice(0)) one.destroy();
+});
+
+/** Starts a server that never finishes a response, with clients on loopback addresses. */
+async function serving(caps: ConnectionLimits) {
+  const asked: { socket: Socket; response: ServerResponse }[] = [];
+  const server = createServer((request, response) => {
+    asked.push({ socket: request.socket, response });
+    response.writeHead(200).write('begun');
+  });
+  const moved = limitConnections(server, caps);
+  server.listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  open.push({ destroy: () => server.close().closeAllConnections() });
+  const ask = async (localAddress: string) => {
+    const client = connect({ port: (server.address() as AddressInfo).port, host: '127.0.0.1', localAddress });
+    open.push(client);
+    const closed = new Promise<'closed'>((resolve) => client.on('close', () => resolve('closed')));
+    client.on('error', () => undefined).write('GET / HTTP/1.1\r\nHost: a\r\n\r\n');
+    await once(client, 'data');
+    return { client, closed };
+  };
+  return { ask, asked, moved };
+}
+
+describe('limitConnections', () => {
+  it('closes the longest-idle connection to admit a new client', async () => {
+    const { ask, asked, moved } = await serving({ total: 3, perAddress: 2, patienceMillis: 60_000 });
+    const [first, second] = [await ask('127.0.0.2'), await ask('127.0.0.3')];
+    await ask('127.0.0.4');
+    moved(asked[0]!.socket);
+    await ask('127.0.0.5');
+    expect(await Promise.race([first.closed, second.closed.then(() => 'the second')])).toBe('the second');
+  });
+
+  it('limits the connections per address', async () => {
+    const { ask } = await serving({ total: 100, perAddress: 2, patienceMillis: 60_000 });
+    const other = await ask('127.0.0.3');
+    const first = await ask('127.0.0.2');
+    await ask('127.0.0.2');
+    await ask('127.0.0.2');
+    expect(await Promise.race([first.closed, other.closed.then(() => 'the other')])).toBe('closed');
+  });
+
+  it('resets the connection of a client that stops reading', async () => {
+    const { ask, asked } = await serving({ total: 100, perAddress: 2, patienceMillis: 50 });
+    const still = await ask('127.0.0.2');
+    still.client.pause();
+    const failed = once(still.client, 'error');
+    asked[0]!.response.write(Buffer.alloc(64 * 1024 * 1024));
+    await once(asked[0]!.socket, 'close');
+    still.client.resume();
+    expect((await failed)[0]).toMatchObject({ code: 'ECONNRESET' });
+  });
+});

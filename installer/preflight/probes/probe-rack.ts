@@ -1,0 +1,112 @@
+import type { TalosObservation } from '../../../core/machines/machine.ts';
+import type { Rack } from '../../../core/machines/rack.ts';
+import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { parseIpv4 } from '../../../core/values/ipv4.ts';
+import type { MacAddress } from '../../../core/values/mac-address.ts';
+import { resolveMachine } from '../../../rack/machines/matching/resolve-machines.ts';
+import type { RackPorts } from '../../../rack/run/open-rack.ts';
+import { installerImage } from '../../../talos/index.ts';
+import { defaultMtu } from '../link-checks.ts';
+import { findAddressHolder, type HolderProbe, shortStaleArpTime } from './find-address-holder.ts';
+import { probeBmc } from './probe-bmc.ts';
+import { probeClock } from './probe-clock.ts';
+import { probeDns } from './probe-dns.ts';
+import { firstHostOf, probeImage } from './probe-image.ts';
+import { probeLocalClock } from './probe-local-clock.ts';
+import { probeMtu } from './probe-mtu.ts';
+import type { MachineProbes, Probes, RackProbes } from './probes.ts';
+
+interface ProbeInput {
+  readonly spec: RackSpec;
+  readonly rack: Rack;
+  readonly ports: RackPorts;
+  readonly signal: AbortSignal;
+}
+
+/** How many machines are probed concurrently. */
+const concurrency = 32;
+
+/** Runs the network probes that the preflight checks need beyond what the machines report. Read-only; never rejects. */
+export async function probeRack(names: readonly string[], input: ProbeInput): Promise<Probes> {
+  const machines = new Map<string, MachineProbes>();
+  const roundTrips = new Map<string, number>();
+  const waiting = [...names];
+  const worker = async () => {
+    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
+      const probes = await probeMachine(name, input);
+      machines.set(name, probes);
+      if (probes.roundTrip !== undefined) roundTrips.set(name, probes.roundTrip);
+    }
+  };
+  const [rack] = await Promise.all([probeNetwork(input), ...Array.from({ length: concurrency }, worker)]);
+  return { rack: { ...rack, roundTrips }, machines };
+}
+
+/** Runs the probes for one machine. Never rejects. */
+export async function probeMachine(name: string, { spec, rack, ports, signal }: ProbeInput): Promise<MachineProbes> {
+  const entry = spec.machines.find((one) => one.name === name);
+  if (entry === undefined) return {};
+  const resolution = resolveMachine(entry, spec, rack);
+  const machine = resolution.kind === 'found' ? resolution.machine : undefined;
+  const talos: TalosObservation | undefined = machine?.talos;
+  const interfaceName = spec.network.interface;
+  const link = ports.network.interfaces().find((one) => one.name === interfaceName);
+  // A packet above the interface's current MTU would say nothing about the path.
+  const carrier = talos?.addresses.find(({ cidr }) => cidr.split('/')[0] === talos.address)?.link;
+  const takes = talos?.links.find(({ name: port }) => port === carrier)?.mtu ?? defaultMtu;
+  const wantedBytes = Math.min(entry.network?.mtu ?? defaultMtu, takes);
+  const trying =
+    talos === undefined
+      ? Promise.resolve(undefined)
+      : probeMtu(talos.address, { wantedBytes, knockUdp: ports.knockUdp, link }, signal);
+  // A machine rate-limits its ICMP replies, so the two probes must not hit it at the same time.
+  const before = talos?.address === entry.address ? trying : undefined;
+  const asking = async () => {
+    await before;
+    return findAddressHolder(entry.address, { ...ports, interfaceName, expected: machine?.macs ?? [] }, signal);
+  };
+  const [address, packets, clockResult, bmc] = await Promise.all([
+    asking(),
+    trying,
+    talos === undefined ? undefined : probeClock(talos, { ...ports, address: link?.ipv4[0]?.address }, signal),
+    entry.bmc === undefined ? undefined : probeBmc(entry.bmc, ports, signal),
+  ]);
+  return {
+    address,
+    ...(packets === undefined ? {} : { packets }),
+    ...(bmc === undefined ? {} : { bmc }),
+    ...clockResult,
+  };
+}
+
+async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<RackProbes> {
+  const { network, registries } = spec;
+  const reference = installerImage(spec);
+  const name = firstHostOf(reference, registries);
+  const holderOf = (address: string, expected: readonly MacAddress[], more: Pick<HolderProbe, 'memory'> = {}) =>
+    findAddressHolder(address, { ...ports, ...more, interfaceName: network.interface, expected }, signal);
+  // A machine that is unreachable or back in maintenance mode may have held the VIP until a moment ago.
+  const members = [...rack.machines.values()].filter(({ talos }) => talos?.mode === 'configured');
+  const [vip, gateway, ownClock, answer, dns] = await Promise.all([
+    holderOf(
+      network.vip,
+      members.flatMap(({ macs }) => macs),
+    ),
+    network.gateway === undefined ? undefined : holderOf(network.gateway, [], { memory: shortStaleArpTime }),
+    probeLocalClock(spec, ports, signal),
+    probeImage(reference, registries, ports.askHttp, signal),
+    // A registry that is given by IP address needs no DNS server.
+    Promise.all(
+      (parseIpv4(name) === undefined ? network.nameservers : []).map(
+        async (server) => [server, await probeDns(server, name, ports, signal)] as const,
+      ),
+    ),
+  ]);
+  return {
+    vip,
+    ownClock,
+    ...(gateway === undefined ? {} : { gateway }),
+    image: { reference, answer },
+    dns: { name, answers: new Map(dns) },
+  };
+}

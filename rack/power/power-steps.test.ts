@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { seconds } from '../../core/values/millis.ts';
+import type { MachinePower, PowerState } from '../../pxe/index.ts';
+import { powerRefused } from '../../pxe/power/power-faults.ts';
+import { applyStep } from '../../test/fakes/apply-step.ts';
+import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
+import { powerOffStep } from './power-off.ts';
+import { powerOnStep } from './power-on.ts';
+
+const past = { uncertain: false, confirmed: false };
+const { signal } = new AbortController();
+
+/** A fake BMC that reports these states in order, then repeats the last one. */
+function switchOf(...states: PowerState[]) {
+  const told: string[] = [];
+  const note = (what: string) => async () => void told.push(what);
+  const power: MachinePower = {
+    by: 'its switch',
+    status: async () => (states.length > 1 ? states.shift() : states[0]) ?? 'on',
+    on: note('on'),
+    off: async (how) => void told.push(how),
+    identify: note('identify'),
+    bootFromNetworkOnce: note('network'),
+  };
+  return { power, told };
+}
+
+describe('powerOffStep', () => {
+  it('is done after two off readings five seconds apart, and restarts the count after an on reading', async () => {
+    const clock = new VirtualClock();
+    const { power } = switchOf('off', 'on', 'off', 'off', 'off');
+    const step = powerOffStep({ name: 'cp-1', power, how: 'hard', after: [], clock });
+    const kinds: string[] = [];
+    for (let at = 0; at < 5; at += 1) {
+      kinds.push((await step.check(past, signal)).kind);
+      await clock.sleep(seconds(3));
+    }
+    expect(kinds).toEqual(['blocked', 'todo', 'blocked', 'blocked', 'done']);
+  });
+
+  it('requests a shutdown once and forces power off after five minutes', async () => {
+    const clock = new VirtualClock();
+    const { power, told } = switchOf('on');
+    const step = powerOffStep({ name: 'cp-1', power, how: 'gently', after: [], clock });
+    await applyStep(step);
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'is shutting down' });
+    await clock.sleep(seconds(301));
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
+    await applyStep(step);
+    expect(told).toEqual(['gently', 'hard']);
+  });
+});
+
+describe('powerOnStep', () => {
+  const entry = { name: 'cp-1' };
+
+  it('waits before powering on a machine that was just powered off', async () => {
+    const clock = new VirtualClock();
+    const step = powerOnStep({ entry, power: switchOf('off').power, after: [], clock, rests: true });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'staying off for 10s' });
+    await clock.sleep(seconds(11));
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
+  });
+
+  it('powers on even if the BMC rejects the boot override', async () => {
+    const { power, told } = switchOf('off');
+    const bootFromNetworkOnce = () => Promise.reject(powerRefused({ by: 'it', what: 'do it', why: 'no' }));
+    const stubborn = { ...power, bootFromNetworkOnce };
+    await applyStep(powerOnStep({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork: true }));
+    expect(told).toEqual(['on']);
+  });
+
+  it('claims only that a packet was sent for Wake-on-LAN', async () => {
+    const { power, told } = switchOf('off');
+    const step = powerOnStep({ entry, power: { ...power, isWakeOnly: true }, after: [], clock: new VirtualClock() });
+    expect(step.title).toBe('Send a Wake-on-LAN packet to cp-1');
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
+    await applyStep(step);
+    expect([await step.check(past, signal), told]).toEqual([{ kind: 'done' }, ['on']]);
+  });
+});

@@ -1,0 +1,63 @@
+import type { Random } from '../../core/ports.ts';
+import type { MachineConfigRequest } from '../config/machine-config-request.ts';
+import { placeholderDisk } from '../config/placeholder-request.ts';
+import { renderMachineConfig } from '../config/render-machine-config.ts';
+import { type ConfigChange, diffConfigs } from '../diff/diff-configs.ts';
+import { parseDocuments } from '../document/parse-documents.ts';
+import { contractOf, type TalosContract } from '../document/talos-contract.ts';
+import { renderDocuments } from '../patch/patch-documents.ts';
+import { type ComponentImages, imagesOf, versionOfImage } from './component-images.ts';
+import { preserveLiveValues } from './preserved-values.ts';
+
+/** The desired config of an installed machine, according to the rack file. */
+export interface DesiredConfig {
+  readonly config: string;
+  /** Differences from the live config, with secrets redacted. Empty if there is no drift. */
+  readonly changes: readonly ConfigChange[];
+  /** Version changes that are left to a Kubernetes upgrade; `config` keeps the running versions. */
+  readonly kubernetes: readonly KubernetesChange[];
+  /** The desired images of all Kubernetes components. */
+  readonly images: ComponentImages;
+}
+
+/** A Kubernetes component whose running version differs from the rack file. */
+export interface KubernetesChange {
+  readonly component: string;
+  readonly runs: string;
+  readonly wanted: string;
+}
+
+/** Document kinds that identify a config's contract, newest first. Talos 1.13 uses the same layout as 1.12. */
+const contractMarkers: readonly { readonly kind: string; readonly form: TalosContract }[] = [
+  { kind: 'DiskSMARTConfig', form: 'v1.15' },
+  { kind: 'KubeClusterConfig', form: 'v1.14' },
+  { kind: 'HostnameConfig', form: 'v1.12' },
+];
+
+/**
+ * Renders the desired config of an installed machine. It keeps the document layout of the Talos version that the
+ * machine was installed with, even after upgrades, and the live values that only an install or upgrade changes. Throws
+ * the faults of `renderMachineConfig`, and `talos/config-unreadable`.
+ */
+export function renderDesiredConfig(
+  running: string,
+  request: Omit<MachineConfigRequest, 'installDisk' | 'form'>,
+  random: Random,
+): DesiredConfig {
+  const now = parseDocuments(running).documents;
+  const form = contractMarkers.find(({ kind }) => now.some((document) => document.kind === kind))?.form ?? 'v1.11';
+  // The placeholder disk is replaced by the live install settings below.
+  const rendered = renderMachineConfig({ ...request, form, installDisk: placeholderDisk });
+  const documents = parseDocuments(rendered).documents;
+  const [before, images] = [imagesOf(now), imagesOf(documents)];
+  const config = renderDocuments(preserveLiveValues(now, documents));
+  const minor = contractOf(request.spec.talos.version);
+  const changes = diffConfigs(running, config, { minor, random });
+  return { config, changes, images, kubernetes: compareImages(before, images) };
+}
+
+const compareImages = (before: ComponentImages, after: ComponentImages): readonly KubernetesChange[] =>
+  Object.entries(after).flatMap(([component, image]) => {
+    const [runs, wanted] = [versionOfImage(before[component] ?? ''), versionOfImage(image)];
+    return runs === undefined || wanted === undefined || runs === wanted ? [] : [{ component, runs, wanted }];
+  });

@@ -1,0 +1,82 @@
+import { Fault } from '../../core/fault.ts';
+import type { TalosObservation } from '../../core/machines/machine.ts';
+import { resourceKinds } from '../client/resources/resource-kinds.ts';
+import { listPresent } from '../client/resources/typed-resources.ts';
+import { connectTalos, type TalosClient } from '../client/talos-client.ts';
+import { hostAndPort, type TalosTarget } from '../wire/open-channel.ts';
+import { probeCertificate } from '../wire/probe-certificate.ts';
+import { probeTalosMode } from '../wire/probe-talos-mode.ts';
+import { ResponseBudget } from '../wire/response-budget.ts';
+import { talosConfiguredByOthers, talosUnreachable } from '../wire/talos-faults.ts';
+import { readMachine } from './read-machine.ts';
+
+/** A connection for repeatedly reading a machine whose mode is known. */
+export interface TalosReader {
+  /**
+   * Reads the machine. Facts that are constant within a boot are reused from `before` if it is from the same boot.
+   * After any fault, discard this connection: a machine whose mode or certificate changed needs a new one.
+   */
+  read(before: TalosObservation | undefined, options: { signal?: AbortSignal }): Promise<TalosObservation>;
+  close(): void;
+}
+
+/**
+ * Detects the machine's mode and connects accordingly. Credentials are used only if the machine requires a client
+ * certificate, so the same call works before and after the install. Facts that a Talos version lacks are omitted.
+ *
+ * This call and each read can throw `talos/unreachable` and similar faults while the machine boots,
+ * `talos/configured-by-others` if a certificate is required and there are no credentials, and
+ * `talos/foreign-certificate` if the machine belongs to another cluster.
+ */
+export async function openTalosReader(target: TalosTarget, options: { signal?: AbortSignal }): Promise<TalosReader> {
+  const { keys, ...where } = target;
+  const mode = await probeTalosMode(where, options);
+  if (mode === 'configured' && keys === undefined) throw talosConfiguredByOthers({ at: hostAndPort(where) });
+  // A machine in maintenance mode cannot be authenticated, but pinning ties all reads to the certificate it presented.
+  const presented = mode === 'maintenance' ? await probeCertificate(where, options) : undefined;
+  const client = connectTalos({
+    ...where,
+    ...(presented === undefined ? {} : { pinned: presented.pem }),
+    ...(mode === 'configured' && keys !== undefined ? { keys } : {}),
+  });
+  const identity = presented === undefined ? {} : { fingerprint: presented.fingerprint };
+  let isFresh = true;
+  /** Probes the certificate again: a connection outlives it, and another machine may have taken over the address. */
+  const assertSameCertificate = async (readOptions: { signal?: AbortSignal }) => {
+    const isKnown = isFresh || presented === undefined;
+    isFresh = false;
+    if (isKnown || (await probeCertificate(where, readOptions)).fingerprint === presented.fingerprint) return;
+    throw talosUnreachable({ at: hostAndPort(where), call: 'a resource read', reason: 'its certificate changed' });
+  };
+  return {
+    async read(before, readOptions) {
+      await assertSameCertificate(readOptions);
+      try {
+        const bounded = mode === 'maintenance' ? { ...readOptions, budget: new ResponseBudget() } : readOptions;
+        const [machine, meta] = await Promise.all([
+          readMachine(client, before, bounded),
+          mode === 'maintenance' ? readMeta(client, bounded) : {},
+        ]);
+        return { address: target.address, mode, ...identity, ...machine, ...meta };
+      } catch (fault) {
+        // The machine received its config between the probe and the read. The next observation will detect that.
+        if (mode === 'maintenance' && isFault(fault, 'talos/certificate-required')) {
+          throw talosUnreachable({
+            at: hostAndPort(where),
+            call: 'a resource read',
+            reason: 'it left maintenance mode',
+          });
+        }
+        throw fault;
+      }
+    },
+    close: () => client.close(),
+  };
+}
+
+async function readMeta(client: TalosClient, options: { signal?: AbortSignal }): Promise<{ holdsMeta?: true }> {
+  const volumes = (await listPresent(client, resourceKinds.volumeStatuses, options)) ?? [];
+  return volumes.some(({ id, spec: { phase } }) => id === 'META' && phase === 'ready') ? { holdsMeta: true } : {};
+}
+
+const isFault = (thrown: unknown, code: string): boolean => thrown instanceof Fault && thrown.code === code;

@@ -1,0 +1,31 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
+
+const size = { controlPlanes: 3, workers: 0 };
+
+it('takes an etcd backup from a healthy cluster, and from the last member without quorum', () =>
+  withTestRack(
+    172,
+    { change: (scenario) => resizeScenario(scenario, size), changeFile: (text) => resizeRackFile(text, size) },
+    async (testRack) => {
+      expectExit(await testRack.up(), 0);
+      const backUp = () => testRack.run(['backup', 'etcd', '--to', 'backups', '--keep', '1'], { isPlain: true });
+      const well = await backUp();
+      expect([well.exitCode, well.err]).toEqual([
+        0,
+        expect.stringMatching(/members cp-1, cp-2, cp-3; taken from cp-\d\n$/),
+      ]);
+
+      for (const name of ['cp-1', 'cp-3']) await testRack.rack.machine(name).powerOff();
+      const alone = await backUp();
+      expect([alone.exitCode, alone.err]).toEqual([0, expect.stringMatching(/taken from cp-2, .* may be missing/)]);
+      expect(await readdir(join(testRack.folder, 'backups'))).toHaveLength(2);
+      expect(await testRack.run(['backup', 'list', '--from', 'backups'], { isPlain: true })).toMatchObject({
+        exitCode: 0,
+      });
+    },
+  ));

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import type { StampedEvent } from '../../../core/event.ts';
+import type { StatusLine } from '../../../core/status-line.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import { startTestRack } from '../harness/start-test-rack.ts';
+
+const size = { controlPlanes: 3, workers: 1 };
+
+it('runs alongside `up`, reports a healthy cluster, and reports lost quorum within 5 s of two control planes losing power', async () => {
+  const testRack = await startTestRack({
+    number: 186,
+    speed: 20,
+    change: (scenario) => resizeScenario(scenario, size),
+    changeFile: (text) => resizeRackFile(text, size),
+  });
+  const status = async () => {
+    const { exitCode, err, out } = await testRack.run(['status', 'rack.yaml', '-o', 'json'], { isPlain: true });
+    expect(err).toBe('');
+    return { exitCode, lines: (JSON.parse(out) as { items: StatusLine[] }).items };
+  };
+  try {
+    let beside: ReturnType<typeof status> | undefined;
+    const onEvent = (event: StampedEvent) => {
+      if (event.type === 'step.done' && event.step === 'bootstrap-etcd') beside = status();
+    };
+    expectExit(await testRack.up(undefined, { onEvent }), 0);
+    expect((await beside)?.lines).toContainEqual(expect.objectContaining({ kind: 'work-under-way' }));
+    // Flux installs the CNI, and the nodes become Ready shortly after.
+    await testRack.clock.sleep(minutes(3));
+    const journal = await testRack.journal();
+    const well = await status();
+    expect(well.lines.flatMap(({ severity, kind }) => (severity === 'ok' ? [] : [kind]))).toEqual(['backup-missing']);
+    expect(well.exitCode).toBe(0);
+
+    const log = await testRack.run(['logs', 'cp-1', 'rack.yaml', '--tail', '3'], { isPlain: true });
+    expect(log).toMatchObject({ exitCode: 0, err: '' });
+    expect(log.out).toMatch(/^(\w+: +\w+: \[.+\n){3}$/);
+    const none = await testRack.run(['logs', 'cp-1', 'rack.yaml', '--service', 'etcs'], { isPlain: true });
+    expect(none).toMatchObject({ exitCode: 1, out: '' });
+    expect(none.err).toContain('log "etcs" was not registered');
+
+    for (const name of ['cp-2', 'cp-3']) await testRack.rack.machine(name).powerOff();
+    const before = testRack.clock.monotonic();
+    const { exitCode, lines } = await status();
+    expect(testRack.clock.monotonic() - before).toBeLessThan(5000);
+    expect(exitCode).toBe(2);
+    expect(lines[0]).toMatchObject({ severity: 'critical', kind: 'etcd-majority-lost' });
+    expect(lines.filter(({ kind }) => kind === 'machine-silent')).toHaveLength(2);
+    expect(await testRack.journal()).toEqual(journal);
+  } finally {
+    await testRack.close();
+  }
+});
