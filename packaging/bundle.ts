@@ -9,12 +9,12 @@ export const together = [
   // Needed by every command, or by every command that only prints a result.
   {
     name: 'start',
-    test: /\/bin\/(run-process|session\/(printing\/(answer|look-again|print-listing)|paths\/find-state))\.ts$/,
+    test: /\/bin\/(run-process|session\/(printing\/(report-faults|watch-list|print-listing)|paths\/find-state))\.ts$/,
   },
   { name: 'yaml-values', test: /\/js-yaml\// },
   { name: 'quick-zod', test: /^rackwright:zod$/ },
   { name: 'certificates', test: /\/bin\/actions\/access\/list-certs\.ts$/ },
-  { name: 'rack-file', test: /\/bin\/session\/rack\/read-rack-place\.ts$/ },
+  { name: 'rack-file', test: /\/bin\/session\/rack\/load-rack\.ts$/ },
   { name: 'machines', test: /\/bin\/actions\/inspect\/get-machines\.ts$/ },
 ];
 
