@@ -60,17 +60,17 @@ describe('bad input', () => {
     [
       'whose CA has the key of another CA',
       (good) => ({ ...good, osCa: { ...good.osCa, key: others.osCa.key } }),
-      /certs\.os.*do not belong together/s,
+      /certs\.os.*key does not match its certificate/s,
     ],
     [
       'in which two CAs are swapped',
       (good) => ({ ...good, etcdCa: { crt: good.etcdCa.crt, key: good.kubernetesCa.key } }),
-      /certs\.etcd.*do not belong together/s,
+      /certs\.etcd.*key does not match its certificate/s,
     ],
     [
       'whose CA is a client certificate',
       (good, crt) => ({ ...good, osCa: { ...good.osCa, crt } }),
-      /not that of an authority/,
+      /not a CA certificate/,
     ],
   ])('refuses to import secrets %s, and stores nothing', async (_what, spoil, words) => {
     const { cert } = await createClientKeys(secrets, { roles: ['os:admin'], hours: 1 }, world);
@@ -97,7 +97,7 @@ describe('bad input', () => {
     Object.assign(world.clock, { now: () => new Date(past) });
     const expired = await run('certs', 'rack.yaml');
     expect([expired.exitCode, expired.said]).toEqual([2, expect.stringContaining('client-certificate-expired')]);
-    expect(expired.said).toContain('Make a new client certificate');
+    expect(expired.said).toContain('talos/client-certificate-expired');
 
     realTime(world);
     const keys = await createClientKeys(others, { roles: ['os:admin'], hours: 24 * 365 }, world);
@@ -149,13 +149,13 @@ describe('bad input', () => {
 
     it('rejects a response from another node of the cluster', async () => {
       await serve({ certifiedAddress: '127.108.0.9' });
-      expect(await look()).toMatch(/At 127\.108\.0\.1:50000 answers another machine of the cluster/);
+      expect(await look()).toMatch(/A different node of this cluster responded at 127\.108\.0\.1:50000/);
     });
 
     it('rejects a response from a node of another cluster', async () => {
       const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, world);
       await serve({ authority });
-      expect(await look()).toMatch(/127\.108\.0\.1:50000 is not of this cluster, its certificate is not ours/);
+      expect(await look()).toMatch(/127\.108\.0\.1:50000 does not belong to this cluster/);
     });
 
     it('does not treat a truncated list as complete', async () => {
@@ -174,7 +174,7 @@ describe('bad input', () => {
     it('does not treat an unreadable disk as absent', async () => {
       const disk = { type: 'Disks.block.talos.dev', id: 'sda', yaml: 'size: large\n' };
       await serve({ demandsClientCertificate: false, resources: [disk] });
-      expect(await look()).toMatch(/The answer of 127\.108\.0\.1:50000 to List cannot be read: Disks.* sda at size/);
+      expect(await look()).toMatch(/Invalid response to List from 127\.108\.0\.1:50000: Disks.* sda at size/);
     });
   });
 });

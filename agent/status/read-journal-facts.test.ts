@@ -21,6 +21,6 @@ it('reports a corrupt journal instead of throwing', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/journal', '{}\n', 0o600);
   expect(await readJournalFacts('/journal', spec, world)).toEqual({
-    silence: expect.stringContaining('broken at line 1') as string,
+    silence: expect.stringContaining('corrupt at line 1') as string,
   });
 });

@@ -65,7 +65,7 @@ describe('readEtcdState', () => {
   });
 
   it('distinguishes a bootstrapped etcd that is still pulling its image from one waiting for bootstrap', async () => {
-    const image = /^pulls registry\.k8s\.io\/etcd:v3\.6\.12; last error: .*connection reset by peer/;
+    const image = /^pulling registry\.k8s\.io\/etcd:v3\.6\.12; last error: .*connection reset by peer/;
     expect(await readEtcdState(machine('Preparing', ['']), signal)).toEqual({
       kind: 'waiting',
       isTold: false,

@@ -62,7 +62,7 @@ describe('the boot intent of a machine', () => {
     expect(choose.intent(mac, undefined)).toMatchObject({
       kind: 'hold',
       machine: 'cp-9',
-      reason: expect.stringMatching(/^it was removed from the cluster as cp-9 while it was silent/) as string,
+      reason: expect.stringMatching(/^it was removed from the cluster as cp-9 while unreachable/) as string,
     });
     await journal.append({ type: 'machine.released', machine: 'cp-9', reason: 'its disk was wiped' });
     expect(choose.intent(mac, undefined).kind).toBe('boot');

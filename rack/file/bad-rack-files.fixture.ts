@@ -67,12 +67,12 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
           'mac: 52:54:00:00:00:02',
           'uuid: 4c4c4544-0051-3010-8052-b4c04f4e3732\n    power: { wakeOnLan: true }',
         ),
-      { path: 'machines[1].power.wakeOnLan', line: 25, says: /the entry has none; allowed: with a mac/ },
+      { path: 'machines[1].power.wakeOnLan', line: 25, says: /the entry has none; allowed: together with mac/ },
     ],
     [
       'two machines that share a BMC and have no UUID',
       (text) => text.replaceAll('    address: 10', '    bmc: { address: 10.0.1.9 }\n    address: 10'),
-      { path: 'machines[0].uuid', line: 16, says: /10\.0\.1\.9 has several machines, and tells them by it/ },
+      { path: 'machines[0].uuid', line: 16, says: /10\.0\.1\.9 manages several machines/ },
     ],
     [
       'a duplicate address',
@@ -80,13 +80,13 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       {
         path: 'machines[1].address',
         line: 25,
-        says: /10\.0\.0\.11 is used twice; the first is machines\[0\]\.address/,
+        says: /10\.0\.0\.11 is used twice; first used at machines\[0\]\.address/,
       },
     ],
     [
       'a machine address that equals the VIP',
       (text) => text.replace('10.0.0.12', '10.0.0.10'),
-      { path: 'machines[1].address', line: 25, says: /used twice; the first is network\.vip/ },
+      { path: 'machines[1].address', line: 25, says: /used twice; first used at network\.vip/ },
     ],
     [
       'a VIP outside its subnet',
@@ -113,7 +113,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       {
         path: 'network.vip',
         line: 11,
-        says: /10\.0\.0\.0 is no host of network\.subnet; allowed: an address in 10\.0\.0\.0\/24/,
+        says: /10\.0\.0\.0 is not a host address in network\.subnet; allowed: an address in 10\.0\.0\.0\/24/,
       },
     ],
     [
@@ -124,7 +124,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'two services on one port',
       (text) => text.replace('boot:', 'boot:\n  ports: { tftp: 67 }'),
-      { path: 'boot.ports.tftp', line: 13, says: /67 is boot\.ports\.dhcp too/ },
+      { path: 'boot.ports.tftp', line: 13, says: /67 is already used by boot\.ports\.dhcp/ },
     ],
     [
       'an unknown boot method',
@@ -139,7 +139,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'firmware-only DHCP without an address pool',
       (text) => text.replace('boot:', 'boot:\n  dhcp: firmware'),
-      { path: 'boot.dhcp', line: 13, says: /firmware gives addresses and boot\.pool names none/ },
+      { path: 'boot.dhcp', line: 13, says: /firmware assigns addresses, but boot\.pool is not set/ },
     ],
     [
       'iPXE with firmware-only DHCP',
@@ -156,7 +156,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       {
         path: 'boot.maintenanceConfig',
         line: 15,
-        says: /through iPXE, which gets no address with boot\.dhcp: firmware/,
+        says: /requires iPXE, which gets no address with boot\.dhcp: firmware/,
       },
     ],
     [
@@ -165,17 +165,21 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
         text
           .replace('boot:', 'boot:\n  dhcp: off')
           .replace('    disk:\n      serial: S1', '    disk: { serial: S1 }\n    boot: { through: uefi-http }'),
-      { path: 'machines[0].boot.through', line: 22, says: /another server says one thing to all; allowed: auto/ },
+      { path: 'machines[0].boot.through', line: 22, says: /the same boot method; allowed: auto/ },
     ],
     [
       'a local-disk boot method that needs DHCP replies, with DHCP off',
       (text) => text.replace('boot:', 'boot:\n  dhcp: off\n  localDisk: exit'),
-      { path: 'boot.localDisk', line: 14, says: /needs our replies, and boot\.dhcp is off; allowed: silence/ },
+      {
+        path: 'boot.localDisk',
+        line: 14,
+        says: /requires DHCP replies from Rackwright, but boot\.dhcp is off; allowed: silence/,
+      },
     ],
     [
       'a minimum disk size above the maximum',
       (text) => text.replace('model: PM9A3', 'minSizeGB: 9\n      maxSizeGB: 8'),
-      { path: 'machines[1].disk', line: 26, says: /minSizeGB above its maxSizeGB/ },
+      { path: 'machines[1].disk', line: 26, says: /minSizeGB above maxSizeGB/ },
     ],
     [
       'a number instead of a string',
@@ -210,32 +214,32 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'an undefined class',
       (text) => text.replace('name: node-1', 'name: node-1\n    class: big'),
-      { path: 'machines[1].class', line: 23, says: /there is no class big; there are no classes/ },
+      { path: 'machines[1].class', line: 23, says: /class big is not defined; no classes are defined/ },
     ],
     [
       'a machine whose class has a different role',
       (text) => withClass(text, 'role: controlplane').replace('name: node-1', 'name: node-1\n    class: big'),
-      { path: 'machines[1].role', line: 27, says: /is worker, but its class big is for a controlplane/ },
+      { path: 'machines[1].role', line: 27, says: /is worker, but its class big has role controlplane/ },
     ],
     [
       'a machine without a disk selector',
       (text) => withClass(text, 'role: worker').replace(/    disk:\n      model: PM9A3\n/, '    class: big\n'),
-      { path: 'machines[1].disk', line: 25, says: /is missing in it or in its class big/ },
+      { path: 'machines[1].disk', line: 25, says: /is missing from both the machine and its class big/ },
     ],
     [
       'a class address range that contains a machine address',
       (text) => withClass(text, selectorClassKeys.replace('10.0.0.50', '10.0.0.12')),
-      { path: 'classes.big.addresses', line: 21, says: /holds the address of machines\[1\]\.address/ },
+      { path: 'classes.big.addresses', line: 21, says: /contains the address of machines\[1\]\.address/ },
     ],
     [
       'a class with fewer addresses than machines',
       (text) => withClass(text, selectorClassKeys.replace('10.0.0.59', '10.0.0.50')),
-      { path: 'classes.big.addresses', line: 21, says: /holds 1 addresses for 2 machines/ },
+      { path: 'classes.big.addresses', line: 21, says: /has 1 address for 2 machines/ },
     ],
     [
       'a selector without a count',
       (text) => withClass(text, selectorClassKeys.replace('count: 2,\n    ', '')),
-      { path: 'classes.big', line: 16, says: /selector and count together/ },
+      { path: 'classes.big', line: 16, says: /both selector and count/ },
     ],
     [
       'a class bond that selects its members by MAC address',
@@ -244,7 +248,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
           text,
           `${selectorClassKeys},\n    network: { bond: { mode: active-backup, members: [{ mac: '52:54:00:00:00:09' }] } }`,
         ),
-      { path: 'classes.big.network.bond.members[0].mac', line: 22, says: /would fit one machine of the class/ },
+      { path: 'classes.big.network.bond.members[0].mac', line: 22, says: /would match only one machine of the class/ },
     ],
     [
       'LACP settings on a bond without LACP',
@@ -254,12 +258,12 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'a duplicate VLAN',
       (text) => withNetwork(text, 'vlan: 20, vlans: [{ id: 20 }]'),
-      { path: 'machines[1].network.vlans[0].id', line: 27, says: /20 is there twice/ },
+      { path: 'machines[1].network.vlans[0].id', line: 27, says: /20 is listed twice/ },
     ],
     [
       'a static address together with DHCP',
       (text) => withNetwork(text, 'vlans: [{ id: 20, dhcp: true, address: 10.1.0.1/24 }]'),
-      { path: 'machines[1].network.vlans[0].address', line: 27, says: /stands beside dhcp: true/ },
+      { path: 'machines[1].network.vlans[0].address', line: 27, says: /cannot be combined with dhcp: true/ },
     ],
     [
       'a route whose gateway is outside the subnet',
@@ -268,7 +272,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       {
         path: 'machines[1].network.vlans[0].routes[0].via',
         line: 27,
-        says: /10\.2\.0\.1 is outside of 10\.1\.0\.1\/24/,
+        says: /10\.2\.0\.1 is outside 10\.1\.0\.1\/24/,
       },
     ],
     [
@@ -289,7 +293,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'kubelet subnets that exclude a machine',
       (text) => text.replace('boot:', 'cluster: { kubeletSubnets: [10.0.0.8/30] }\nboot:'),
-      { path: 'cluster.kubeletSubnets', line: 12, says: /holds no address of node-1/ },
+      { path: 'cluster.kubeletSubnets', line: 12, says: /contains no configured address of node-1/ },
     ],
     [
       'a patch with both file and inline',
@@ -299,12 +303,12 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'a mirror with a password in its URL',
       (text) => text.replace('boot:', "registries: { mirrors: { x: { endpoints: ['http://a:b@c'] } } }\nboot:"),
-      { path: 'registries.mirrors.x.endpoints[0]', line: 12, says: /hold no password/ },
+      { path: 'registries.mirrors.x.endpoints[0]', line: 12, says: /contain no password/ },
     ],
     [
       'no machines',
       (text) => text.replace(/machines:\n[^]*?flux:/, 'flux:'),
-      { path: 'machines', line: 1, says: /names no machine, and no class has a selector/ },
+      { path: 'machines', line: 1, says: /is empty, and no class has a selector/ },
     ],
     [
       'a Flux source with an invalid URL',
@@ -313,12 +317,12 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
           /flux:[^]*/,
           'flux: { manifest: i, source: { kind: GitRepository, url: CHANGE-ME, branch: m } }\n',
         ),
-      { path: 'flux.source.url', line: 28, says: /^(?!.*password)[^]*must begin with https/ },
+      { path: 'flux.source.url', line: 28, says: /^(?!.*password)[^]*must start with https/ },
     ],
     [
       'Service addresses that include the VIP',
       withPlatform('without: [linstor], serviceAddresses: [10.0.0.9-10.0.0.20]'),
-      { path: 'platform.serviceAddresses[0]', line: 1, says: /holds the address of network\.vip/ },
+      { path: 'platform.serviceAddresses[0]', line: 1, says: /contains the address of network\.vip/ },
     ],
     [
       'Service addresses outside the subnet',
@@ -328,17 +332,17 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'an unknown component',
       withPlatform('without: [linstor], with: [cillium]'),
-      { path: 'platform.with[0]', line: 1, says: /there is no component cillium; allowed: .*\bcilium, / },
+      { path: 'platform.with[0]', line: 1, says: /unknown component cillium; allowed: .*\bcilium, / },
     ],
     [
       'a platform without a dependency of one of its components',
       withPlatform('without: [cert-manager]'),
-      { path: 'platform.without[0]', line: 1, says: /linstor needs cert-manager; allowed: leave out both/ },
+      { path: 'platform.without[0]', line: 1, says: /linstor needs cert-manager; allowed: exclude both/ },
     ],
     [
       'two CNIs',
       (text) => withPlatform('without: [linstor]')(text).replace('boot:', 'cluster: { cni: flannel }\nboot:'),
-      { path: 'platform', line: 1, says: /brings the pod network cilium, and cluster\.cni brings flannel/ },
+      { path: 'platform', line: 1, says: /installs the CNI cilium, but cluster\.cni is flannel/ },
     ],
     [
       'neither a Flux source nor a platform',

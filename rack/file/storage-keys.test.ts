@@ -85,20 +85,20 @@ describe('storage pools in a rack file', () => {
     [/storage\[0\]\.disks\.modell: unknown key/, '{ disks: { modell: X } }'],
     [/storage\[0\]\.disks: is missing/, '{ name: fast }'],
     [/storage\[0\]\.serial: must be a string/, '{ serial: 7 }'],
-    [/storage\[1\]: the pool data is there twice/, `{ serial: A }, { ${disks} }`],
+    [/storage\[1\]: pool data is defined twice/, `{ serial: A }, { ${disks} }`],
     [/machines\[1\].*lvm-thin here and zfs elsewhere/, `{ kind: zfs, ${disks} }`, '', { others: '{ serial: A }' }],
-    [/mirror: is not made of lvm/, `{ kind: lvm, mirror: true, ${disks} }`],
-    [/mirror: is set up by the node agent/, both],
+    [/mirror: is not supported with lvm/, `{ kind: lvm, mirror: true, ${disks} }`],
+    [/mirror: requires the node agent/, both],
     [/storage\.replicas: .*at most 2/, '{ serial: A }', 'storage: { replicas: 3 }'],
     [/no address in storage\.network/, '{ serial: A }', 'storage: { network: 10.40.0.0/24 }'],
-    [/replicas: has no meaning/, both, `${agent}storage: { driver: local, replicas: 2 }`],
+    [/replicas: has no effect/, both, `${agent}storage: { driver: local, replicas: 2 }`],
     [
       /linstor under platform\.without[^]*local-lvm[^]*local-zfs/,
       both,
       `${agent}storage: { driver: local }\nplatform: { profile: minimal }`,
     ],
     [/node-agent has no image/, '{ serial: A }', 'platform: { profile: minimal, with: [node-agent] }'],
-    [/the pool data, which no machine has/, `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
+    [/pool data, which no machine has/, `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
   ])('are rejected with %s', (words, ...file) => {
     expect(() => parse(...file)).toThrow(words);
   });

@@ -6,7 +6,7 @@ import { isSensitive, isServed } from './resource-types.ts';
 it.each(supportedTalosMinors)(
   'simulated Talos %s serves every type that Rackwright reads, with the real sensitivity',
   async (minor) => {
-    const url = new URL(`../../../talos/testdata/resources-${minor}.txt`, import.meta.url);
+    const url = new URL(`../../talos/testdata/resources-${minor}.txt`, import.meta.url);
     const real = (await readFile(url, 'utf8')).trimEnd().split('\n');
     const simulated = real.map((line) => {
       const [type = ''] = line.split(' ');

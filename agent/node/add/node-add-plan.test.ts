@@ -93,6 +93,6 @@ describe('nodeAddPlan', () => {
 
   it('checks only the added nodes in Kubernetes, and none if nothing is added', () => {
     expect(registered()).toEqual([]);
-    expect(registered('cp-3')).toEqual([expect.stringMatching(/^cp-3 is registered/)]);
+    expect(registered('cp-3')).toEqual([expect.stringMatching(/cp-3 to be registered/)]);
   });
 });

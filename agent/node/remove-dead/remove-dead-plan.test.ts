@@ -84,7 +84,7 @@ describe('removeDeadPlan', () => {
     const { apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3', 'cp-4', 'cp-5!'));
     await expect(apply()).rejects.toMatchObject({
       code: 'installer/quorum-in-danger',
-      message: expect.stringMatching(/cp-5 is not healthy/) as string,
+      message: expect.stringMatching(/cp-5 is also unhealthy/) as string,
     });
     expect(left).toEqual([]);
   });

@@ -59,8 +59,8 @@ describe('replicas on a dead node', () => {
   it.each([
     [on('n1', 'n3'), /its only replica/],
     [on('n1', 'n2'), /no quorum/],
-    [linstorReading('view-resources-syncing'), /is marked DISK_ADD/],
-    [drbdReading('06'), /says of/],
+    [linstorReading('view-resources-syncing'), /has the flag DISK_ADD/],
+    [drbdReading('06'), /connection from n3 to n2 is Connecting/],
   ])('are kept if they may be the last UpToDate ones (%#)', (reading, why) => {
     expect(nodeLostBlockers(reading, 'n1').join()).toMatch(why);
   });

@@ -54,11 +54,15 @@ const evacuated = [{ name: 'n1', connection_status: 'ONLINE', flags: ['EVACUATE'
 it.each<[string, string, Partial<typeof usual>]>([
   ['whose replicas are UpToDate elsewhere', 'is wiped', {}],
   ['that was evacuated', 'is wiped', { nodes: evacuated, resources: [], devices: [] }],
-  ['with a disconnected peer', 'does not say', { resources: linstorAnswer('view-resources-disconnected') }],
-  ['with a device that LINSTOR does not list', 'no LINSTOR knows', { resources: [] }],
-  ['whose LINSTOR lists nothing yet', 'does not know n1', { nodes: [], resources: [], devices: [] }],
+  [
+    'with a disconnected peer',
+    'has not reported its replication state',
+    { resources: linstorAnswer('view-resources-disconnected') },
+  ],
+  ['with a device that LINSTOR does not list', 'LINSTOR does not manage', { resources: [] }],
+  ['whose LINSTOR lists nothing yet', 'n1 is not registered', { nodes: [], resources: [], devices: [] }],
   ['with DRBD and without Kubernetes', 'DRBD is in use', { isKubeReachable: false }],
-  ['with a local volume', 'its only copy there', { ...alone, devices: [] }],
+  ['with a local volume', 'its only replica on this node', { ...alone, devices: [] }],
   ['with an only replica on a data disk, given --offline-volumes', 'is wiped', allowed],
   [
     'with an only replica, and LVM on its system disk',
@@ -66,7 +70,7 @@ it.each<[string, string, Partial<typeof usual>]>([
     { ...allowed, signatures: ['lvm2-pv on sda7'] },
   ],
   ['with an only replica in an unmanaged pool', 'may be on the system disk', { ...allowed, pool: 'other' }],
-  ['with a volume in a local pool', 'shop/orders has its only copy there', inLocalPool],
+  ['with a volume in a local pool', 'shop/orders has its only replica on this node', inLocalPool],
   ['with a volume in a local pool, given --offline-volumes', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
   [
     'with a local pool that may be on its system disk',

@@ -33,7 +33,7 @@ describe('wipeMachine', () => {
   it('is done only after a reboot, before which Talos would skip the install', async () => {
     expect(await check({ holdsMeta: true }, 'serial VB0001')).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringContaining('switch cp-1 off and on') as string,
+      reason: expect.stringContaining('power-cycle cp-1') as string,
     });
     expect(await check({}, 'serial VB0001')).toEqual({ kind: 'done' });
   });

@@ -69,7 +69,7 @@ describe('offline credential commands', () => {
       clock.now = now;
       expect(refused).toMatchObject({
         exitCode: 3,
-        said: expect.stringMatching(/says 2023-.* was made at 2026-.*talos\/authority-not-begun/s) as string,
+        said: expect.stringMatching(/not valid until 2026-.* reads 2023-.*talos\/authority-not-begun/s) as string,
       });
       expect(await files.readText(path)).toBe(good);
     }

@@ -51,8 +51,8 @@ describe('rackwright boot trace', () => {
       expect(exitCode).toBe(0);
       expect(out.split('\n').slice(0, 4)).toEqual([
         `cp-1 (${mac}) via uefi-pxe`,
-        '  2025-12-31T23:59:00Z  uefi-pxe (x64 UEFI) sent discover to port 67, and was told what to boot',
-        '  2025-12-31T23:59:04Z  uefi-pxe (x64 UEFI) sent discover to port 67, and was told what to boot',
+        '  2025-12-31T23:59:00Z  uefi-pxe (x64 UEFI) sent discover to port 67 and was offered a boot file',
+        '  2025-12-31T23:59:04Z  uefi-pxe (x64 UEFI) sent discover to port 67 and was offered a boot file',
         '  stalled since 2025-12-31T23:59:04Z',
       ]);
       expect(out).toContain('PXE-E16');

@@ -52,7 +52,7 @@ describe('the journal and watch commands', () => {
     await files.writeAtomically(journalPath, text.replace('install/cp-2', 'install/cp-9'), 0o600);
     const verified = await run('journal', 'verify', 'rack.yaml');
     expect([verified.exitCode, verified.out]).toEqual([1, '']);
-    expect(verified.err).toMatch(/broken at line 3: its content does not match its hash/);
+    expect(verified.err).toMatch(/corrupt at line 3: hash mismatch/);
     const shown = await run('journal', 'show', 'rack.yaml');
     expect(shown.exitCode).toBe(1);
     expect(shown.out).toMatch(/install\/cp-1 started/);

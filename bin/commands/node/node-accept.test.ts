@@ -63,7 +63,7 @@ describe('node accept', () => {
   });
 
   it('refuses an undiscovered machine, a listed machine and an address in use', async () => {
-    expect((await accept('--yes')).err).toContain('No machine with the MAC address');
+    expect((await accept('--yes')).err).toContain('rack/machine-unseen');
     await see('S-1');
     expect((await accept('--yes', '--address', '10.20.0.11')).exitCode).toBe(4);
     await accept('--yes', '--name', 'big-1');

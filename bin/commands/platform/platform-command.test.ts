@@ -72,11 +72,11 @@ it('pins no chart, manifest or image that differs from its release unless truste
 it('does not mistake the Cozystack installer for Flux', async () => {
   const world = await worldWith('{ apiVersion: apps/v1, kind: Deployment, metadata: { name: cozystack-operator } }');
   expect(await runCli(['platform', 'images'], world)).toBe(4);
-  expect(world.said.err).toContain('is the installer of Cozystack');
+  expect(world.said.err).toContain('installer/manifest-of-other-profile');
 });
 
 it.each([
-  ['v2.7.5', 'it is of Flux v2.7.5'],
+  ['v2.7.5', 'it contains Flux v2.7.5'],
   ['v2.10.0', 'it has no kustomize-controller'],
 ])('refuses the source-controller of Flux %s alone, for %s', async (version, why) => {
   const metadata = { name: 'source-controller', labels: { 'app.kubernetes.io/version': version } };
@@ -90,5 +90,5 @@ it('refuses a rack file whose pin file is missing instead of falling back to tag
   const text = rackText({ platform: { profile: 'minimal', pins: { file: 'pins.yaml' } } });
   await world.files.writeAtomically('/work/rack.yaml', text, 0o644);
   expect(await runCli(['platform', 'render'], world)).toBe(4);
-  expect(world.said.err).toContain('pins.yaml is not there');
+  expect(world.said.err).toContain('pins.yaml is missing');
 });

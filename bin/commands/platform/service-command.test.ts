@@ -58,15 +58,15 @@ describe('rackwright service new', () => {
   });
 
   it.each([
-    ['postgres Orders', /name: must be lower-case/],
-    [`postgres ${'a'.repeat(21)}`, /name: must be .* 20 characters/],
+    ['postgres Orders', /name: must be .*lower-case/],
+    [`postgres ${'a'.repeat(21)}`, /name: must be at most 20 /],
     ['postgres ../../etc', /name: must be/],
-    ['oracle orders', /kind: there is no oracle; allowed: postgres, /],
+    ['oracle orders', /kind: unknown kind oracle; allowed: postgres, /],
     ['postgres orders --set size=20', /--set size: must be an amount such as 10Gi/],
     ['postgres orders --set size=0Gi --set cpu=lots', /--set size: .*\n.*--set cpu: must be/],
     ['postgres orders --set replicas=3', /--set replicas: must be 1 or 2/],
     ['postgres orders --set constructor=1', /--set constructor: postgres has no such value; allowed: replicas, /],
-    ['kafka events', /platform: has no kafka-operator; allowed: kafka-operator under platform\.with/],
+    ['kafka events', /platform: does not include kafka-operator; allowed: kafka-operator under platform\.with/],
   ])('refuses %s, names the invalid argument and writes nothing', async (what, words) => {
     await newTenant();
     const before = written();

@@ -27,13 +27,13 @@ describe('the verbosity of a rack command', () => {
   it('shows progress and the outcome by default', async () => {
     const { all } = await up();
     expect(all).toContain('rackwright up rack.yaml');
-    expect(all).toContain('Process 4711 is working');
+    expect(all).toContain('Process 4711 holds the lock');
     expect(all).not.toContain('EEXIST');
   });
 
   it('shows only errors with -q', async () => {
     const { all } = await up('-q');
-    expect(all).toContain('Process 4711 is working');
+    expect(all).toContain('Process 4711 holds the lock');
     expect(all).not.toContain('rackwright up rack.yaml');
   });
 

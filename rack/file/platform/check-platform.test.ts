@@ -29,12 +29,12 @@ describe('platform section of a rack file', () => {
     ['a served source with a hostname instead of an IP address', served('oci://laptop/platform'), /cannot be served/],
     ['a served source without components', { ...here, platform: { profile: 'none' } }, /nothing to serve/],
     ['Cozystack and a different DNS domain', { ...cozy, cluster: {} }, /allowed: cozy\.local/],
-    ['Cozystack and flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, /brings a pod network/],
+    ['Cozystack and flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, /installs its own CNI/],
     ['Cozystack and a Flux source', { ...cozy, ...here }, /allowed: no source/],
     [
       'values that Cozystack would ignore',
       { ...cozy, platform: { ...cozy.platform, values: { cilium: {} } } },
-      /one set of values/,
+      /single set of values/,
     ],
   ])('is rejected with %s', async (_, keys, says) => {
     await expect(load(keys)).rejects.toThrow(says);

@@ -89,7 +89,7 @@ describe('selectClassMachines', () => {
     const both = stranger(1, 256);
     const choice = selectClassMachines(spec, rackOf(both, stranger(2, 256)), now);
     expect(chosenOf(choice.spec)).toEqual([]);
-    expect(reasonToHold(both, spec, rackOf(both))).toBe('it fits the classes big and nvme; allowed: one');
+    expect(reasonToHold(both, spec, rackOf(both))).toBe('it matches the classes big and nvme, but must match only one');
     expect(bootIntent(both, { spec, rack: rackOf(both), isInstalled: () => false })).toMatchObject({ kind: 'hold' });
   });
 
@@ -97,7 +97,7 @@ describe('selectClassMachines', () => {
     const dark = stranger(1);
     const { spec } = selectClassMachines(specWith(), rackOf(dark, stranger(2, 256)), now);
     expect(chosenOf(spec)).toEqual([]);
-    expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(/nobody can tell yet whether it is of the class big/);
+    expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(/not yet known whether it matches class big/);
   });
 
   it('never selects a listed machine, an installed one, or one with the MAC address of an entry', () => {
@@ -131,7 +131,7 @@ describe('a candidate for a class', () => {
     expect(intent(talosless(9), spec)).toMatchObject({ kind: 'hold' });
     expect(intent(stranger(9, 256), spec)).toMatchObject({
       kind: 'hold',
-      reason: 'it fits the class big, which has all of its 2 machines',
+      reason: 'it matches class big, which is full (count: 2)',
     });
   });
 

@@ -36,7 +36,7 @@ it('shows a boot from an earlier run', () => {
     { type: 'boot.decided', ...from, machine: 'cp-1', decision: 'iPXE' },
     { type: 'boot.asked', ...from, service: 'dhcp', message: 'discover', architecture: 'amd64', isAnswered: true },
   );
-  expect(show('cp-1', { boots: { value: boots } })).toMatch(/Last boot:\n.*BIOS .*was told what to boot/);
+  expect(show('cp-1', { boots: { value: boots } })).toMatch(/Last boot:\n.*BIOS .*was offered a boot file/);
 });
 
 it('ends with the kernel log, with times and error priorities', () => {
