@@ -1,4 +1,6 @@
 import { Command } from 'commander';
+import type { Millis } from '../core/values/millis.ts';
+import { setRequestTimeout } from '../core/values/timeout-scale.ts';
 import { addAccessCommands } from './commands/access/access-command.ts';
 import { addCertsCommand } from './commands/access/certs-command.ts';
 import { addSecretsCommand } from './commands/access/secrets-command.ts';
@@ -44,6 +46,7 @@ import { addRollbackCommand } from './commands/upgrade/rollback-command.ts';
 import { addUpgradeCommand } from './commands/upgrade/upgrade-command.ts';
 import { addVersionCommand } from './commands/version-command.ts';
 import type { AddCommand, Cli } from './session/cli.ts';
+import { timeoutOption } from './session/timeout-option.ts';
 
 /** The function that registers each command, by help heading and command name. */
 const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
@@ -138,10 +141,13 @@ export function createProgram(cli: Cli, version: string, word = ''): Command {
     command
       .option('-q, --quiet', 'print only errors and requested data')
       .option('-v, --verbose', 'print every event and the underlying causes of errors')
+      .addOption(timeoutOption())
       .addHelpText('after', `\nExamples:\n${renderExamples(path)}`);
   }
   program.hook('preAction', (_, command) => {
-    Object.assign(world.talk, command.opts<{ quiet?: true; verbose?: true }>());
+    const { timeout, ...flags } = command.opts<{ quiet?: true; verbose?: true; timeout?: Millis }>();
+    Object.assign(world.talk, flags);
+    if (timeout !== undefined) setRequestTimeout(timeout);
   });
   return program;
 }

@@ -1,10 +1,12 @@
 import { CommanderError } from 'commander';
 import type { ExitCode } from '../core/fault.ts';
+import { setRequestTimeout } from '../core/values/timeout-scale.ts';
 import about from '../package.json' with { type: 'json' };
 import { createProgram } from './create-program.ts';
 import type { Cli } from './session/cli.ts';
 import { isInteractiveTerminal } from './session/is-interactive-terminal.ts';
 import { quoteArgument } from './session/printing/quote-argument.ts';
+import { timeoutFromEnvironment } from './session/timeout-option.ts';
 import type { World } from './session/world.ts';
 
 /** Runs one command line and returns its exit code (docs/exit-codes.md). Usage errors exit with 4. */
@@ -17,6 +19,13 @@ export async function runCli(argv: readonly string[], world: World): Promise<Exi
       exitCode = code;
     },
   };
+  try {
+    setRequestTimeout(timeoutFromEnvironment(world.env));
+  } catch (thrown) {
+    if (!(thrown instanceof CommanderError)) throw thrown;
+    world.err.write(`error: RACKWRIGHT_TIMEOUT ${thrown.message}\n`);
+    return 4;
+  }
   try {
     if (argv.every((word) => word === '--readonly') && isInteractiveTerminal(world)) {
       const { runTui } = await import('./tui/run-tui.ts');

@@ -2,6 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { Clock, Files, OpenHttp } from '../../core/ports.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { diffProblems, type ProblemChange } from './debounce-problems.ts';
 
 const requestTimeout = seconds(10);
@@ -38,7 +39,10 @@ export async function notifyWebhook(
   if (change === undefined) return;
   const body = JSON.stringify({ rack, at: clock.now().toISOString(), text: summaryText(rack, change), ...change });
   const headers = { 'content-type': 'application/json' };
-  const answer = await openHttp({ method: 'POST', url, headers, body }, AbortSignal.timeout(requestTimeout));
+  const answer = await openHttp(
+    { method: 'POST', url, headers, body },
+    AbortSignal.timeout(scaleTimeout(requestTimeout)),
+  );
   for await (const _ of answer.body);
   if (answer.status < 200 || answer.status >= 300) throw webhookRefused({ url, status: answer.status });
   await files.writeAtomically(path, JSON.stringify(troubles), 0o600);

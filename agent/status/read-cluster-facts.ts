@@ -14,6 +14,7 @@ import { Fault, faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
 import { type MachineStage, probeTalosMode, readMacs, readStage, type TalosClient } from '../../talos/index.ts';
 import { storageReport } from '../storage/storage-report.ts';
@@ -46,8 +47,8 @@ export async function readClusterFacts(
 ): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage'>> {
   const late = new AbortController();
   const isOver = new AbortController();
-  const silence = { silence: `timed out after ${statusTimeout / 1000}s` };
-  const timeIsUp = clock.sleep(statusTimeout, isOver.signal).then(() => {
+  const silence = { silence: `timed out after ${scaleTimeout(statusTimeout) / 1000}s` };
+  const timeIsUp = clock.sleep(scaleTimeout(statusTimeout), isOver.signal).then(() => {
     late.abort();
     return silence;
   });
@@ -80,7 +81,7 @@ const certificateFaultCodes = new Set([
 
 function noResponseFrom(thrown: unknown, { aborted }: AbortSignal): NoResponse {
   const fault = faultFrom(thrown);
-  if (aborted) return { silence: `timed out after ${statusTimeout / 1000}s` };
+  if (aborted) return { silence: `timed out after ${scaleTimeout(statusTimeout) / 1000}s` };
   if (fault.kind === 'bug') throw fault;
   return fault.code === 'talos/unreachable'
     ? { silence: 'no response' }

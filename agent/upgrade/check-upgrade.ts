@@ -10,6 +10,7 @@ import {
 import type { Clock, Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
 import { clusterLock } from '../../rack/access/cluster-lock.ts';
@@ -60,7 +61,7 @@ export async function checkUpgrade(
   const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files) }));
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
   const [timeout, finished] = [new AbortController(), new AbortController()];
-  void ports.clock.sleep(checkTimeout, finished.signal).then(() => timeout.abort());
+  void ports.clock.sleep(scaleTimeout(checkTimeout), finished.signal).then(() => timeout.abort());
   const deps: CheckDeps = {
     spec,
     cluster,

@@ -1,4 +1,5 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { lastStarted } from '../../rack/memory/last-started.ts';
 import { rollbackStepId, settingsStepId, upgradeStepId } from '../../rack/memory/machine-history.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
@@ -34,7 +35,7 @@ function isOnlyDrained({ journal }: Pick<OpenRack, 'journal'>, name: string): bo
 }
 
 async function uncordonUntouched(rack: OpenRack): Promise<void> {
-  const signal = AbortSignal.timeout(uncordonTimeout);
+  const signal = AbortSignal.timeout(scaleTimeout(uncordonTimeout));
   await rack.cluster
     .kube(async (client) => {
       // Leave the cordons alone while another operation holds the cluster lock.

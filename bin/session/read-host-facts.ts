@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path';
 import type { NetworkInterface } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import {
   AssetCache,
   type AssetState,
@@ -111,7 +112,7 @@ async function factoryOf(
   world: World,
 ): Promise<NonNullable<HostFacts['factory']>> {
   if (cache.every(({ isCached }) => isCached)) return { origin, isNeeded: false };
-  const why = await probeFactory(origin, { ...world, patience });
+  const why = await probeFactory(origin, { ...world, patience: scaleTimeout(patience) });
   return { origin, isNeeded: true, ...(why === undefined ? {} : { why }) };
 }
 

@@ -1,6 +1,7 @@
 import { defineFault } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { KubeClient } from './kube-client.ts';
 import { dig, digList, digText, type KubeObject, nameOf } from './kube-object.ts';
 
@@ -46,7 +47,7 @@ export async function runPod(
   for (let old = await getPod(); old !== undefined; old = await getPod()) {
     const isTerminating = old.metadata['deletionTimestamp'] !== undefined;
     if (!isTerminating && (hasEnded(old) || failureReason(old) !== undefined)) await remove();
-    else await waitFor(previousPodTimeout, 'an earlier pod has been running');
+    else await waitFor(scaleTimeout(previousPodTimeout), 'an earlier pod has been running');
   }
 
   const { uid } = (await kube.apply(pod, signal)).metadata;
@@ -64,7 +65,7 @@ export async function runPod(
       return { isGood: phaseOf(now) === 'Succeeded', printed };
     }
     const runsFor = Number(dig(pod, 'spec', 'activeDeadlineSeconds') ?? 600);
-    const limit = phaseOf(now) === 'Running' ? seconds(runsFor + 60) : startTimeout;
+    const limit = phaseOf(now) === 'Running' ? seconds(runsFor + 60) : scaleTimeout(startTimeout);
     await waitFor(limit, `it has been ${phaseOf(now) ?? 'Pending'}`);
   }
 }

@@ -3,6 +3,7 @@ import { faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Clock } from '../ports.ts';
 import type { Millis } from '../values/millis.ts';
+import { scaleTimeout } from '../values/timeout-scale.ts';
 import type { ConcurrencySlots } from './concurrency-slots.ts';
 import { evaluateGates, type GateVerdict } from './gate.ts';
 import { onceUncertain, stepTimeout } from './plan-faults.ts';
@@ -23,6 +24,7 @@ export interface StepRun {
 /** Runs one step. Returns true if it is done and false if it was interrupted; throws the fault that failed it. */
 export async function runStep(step: Step, run: StepRun): Promise<boolean> {
   const { clock, journal, emit, turns } = run;
+  const timeout = scaleTimeout(step.timeout);
   let startedAt = clock.monotonic();
   const stepAbort = new AbortController();
   let isInProgress = false;
@@ -31,7 +33,7 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
   let reason = '';
   /** `isPatient`: the timeout is suspended during this wait. */
   const wait = (why: string, isPatient = false) => {
-    const left = isPatient ? {} : { leftMillis: step.timeout - (clock.monotonic() - startedAt) };
+    const left = isPatient ? {} : { leftMillis: timeout - (clock.monotonic() - startedAt) };
     if (why !== reason) emit({ type: 'step.waiting', ...namesOf(step), reason: why, ...left });
     reason = why;
   };
@@ -96,8 +98,8 @@ export async function runStep(step: Step, run: StepRun): Promise<boolean> {
       } else {
         wait(verdict.reason);
       }
-      if (clock.monotonic() - startedAt >= step.timeout) {
-        throw stepTimeout({ title: step.title, after: step.timeout, reason });
+      if (clock.monotonic() - startedAt >= timeout) {
+        throw stepTimeout({ title: step.title, after: timeout, reason });
       }
       const { endsIn = run.pollEvery } = verdict.kind === 'blocked' ? verdict : {};
       await clock.sleep(endsIn < run.pollEvery ? endsIn : run.pollEvery, stepAbort.signal);

@@ -1,5 +1,6 @@
 import type { Disk } from '../../core/machines/machine.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { explainDiskMismatch, renderDiskSelector } from '../../rack/machines/explain-disk-mismatch.ts';
 import { powerCycleRequired } from '../../rack/machines/machine-faults.ts';
@@ -42,7 +43,7 @@ const ofInstallDisk =
   };
 
 const isOverdue = ({ talos, now }: Pick<MachineSubject, 'talos' | 'now'>): boolean =>
-  now - (parseTimestamp(talos?.bootMark ?? '') ?? now) > probeTimeout;
+  now - (parseTimestamp(talos?.bootMark ?? '') ?? now) > scaleTimeout(probeTimeout);
 
 /** The paths of the unprobed disks with a non-zero size, separated by commas. Empty if there are none. */
 const unprobedPaths = (disks: readonly Disk[]): string =>

@@ -5,6 +5,7 @@ import { blocked, defineStep, done, type Step, type StepHistory, todo, type Verd
 import type { Clock } from '../../core/ports.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { leftoverInstall, powerCycleRequired } from '../../rack/machines/machine-faults.ts';
 import type { FindMachine } from '../../rack/machines/matching/find-machine.ts';
 import { type DiskId, idOf, resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
@@ -105,7 +106,7 @@ export function installMachine(options: InstallMachine): Step {
     const waits = `in maintenance mode at ${address}`;
     if (!past.uncertain) return todo(waits, { found: observation, memory });
     unchangedSince = unchangedBefore ?? clock.monotonic();
-    if (clock.monotonic() - unchangedSince < noEffectTimeout) {
+    if (clock.monotonic() - unchangedSince < scaleTimeout(noEffectTimeout)) {
       return blocked(
         isConfigSent
           ? 'config applied; waiting for the install to start'

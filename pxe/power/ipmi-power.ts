@@ -1,5 +1,6 @@
 import type { RunProgram } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { MachinePower, PowerLogin } from './machine-power.ts';
 import { ipmitoolMissing, powerRefused } from './power-faults.ts';
 
@@ -23,7 +24,7 @@ export const ipmitoolCall = ({ address, port, login }: IpmiTarget, args: readonl
 export function ipmiPower(target: IpmiTarget, runProgram: RunProgram): MachinePower {
   const { by } = target;
   const run = async (args: readonly string[], what: string, signal: AbortSignal): Promise<string> => {
-    const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(commandTimeout)]);
+    const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(scaleTimeout(commandTimeout))]);
     const { exitCode, output } = await runProgram(ipmitoolCall(target, args), combinedSignal);
     if (exitCode === undefined && output.includes('ENOENT')) throw ipmitoolMissing({ by });
     // ipmitool exits with 0 even if the BMC rejects a boot override, so check its output too.

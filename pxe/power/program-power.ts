@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import type { RunProgram } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { MachinePower, PowerState } from './machine-power.ts';
 import { powerRefused, powerUnsupported } from './power-faults.ts';
 
@@ -18,7 +19,7 @@ export function programPower(
 ): MachinePower {
   const by = program;
   const run = async (action: string, what: string, signal: AbortSignal): Promise<string> => {
-    const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(commandTimeout)]);
+    const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(scaleTimeout(commandTimeout))]);
     const call = { argv: [program, action, machine], directory: dirname(program), input: '' };
     const { exitCode, output } = await runProgram(call, combinedSignal);
     if (exitCode === unavailable) throw powerUnsupported({ by, what });

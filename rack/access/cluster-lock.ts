@@ -4,6 +4,7 @@ import { type Gate, pass, stop, wait } from '../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock, Processes } from '../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { UseKube } from './cluster-access.ts';
 
 interface Lease extends KubeObject {
@@ -153,7 +154,7 @@ export function clusterLock({
       ended.abort();
       await renewing;
       if (renewing === undefined) return;
-      const signal = AbortSignal.timeout(releaseTimeout);
+      const signal = AbortSignal.timeout(scaleTimeout(releaseTimeout));
       const lease = await read(signal).catch(() => undefined);
       if (lease?.spec?.holderIdentity === own) await write(lease, {}, signal).catch(() => undefined);
     },

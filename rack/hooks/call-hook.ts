@@ -3,6 +3,7 @@ import { type GateVerdict, pass, stop } from '../../core/plan/gate.ts';
 import type { OpenHttp, RunProgram } from '../../core/ports.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 
 const refused = defineFault<{ hook: string; says: string }>('rack/hook-refused', {
   kind: 'operator',
@@ -47,7 +48,7 @@ export async function callHook(
   { directory, signal }: { readonly directory: string; readonly signal: AbortSignal },
 ): Promise<GateVerdict> {
   const body = JSON.stringify(payload);
-  const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(callTimeout)]);
+  const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(scaleTimeout(callTimeout))]);
   if (url !== undefined) {
     const headers = { 'content-type': 'application/json' };
     const answer = await openHttp({ method: 'POST', url, headers, body }, combinedSignal);

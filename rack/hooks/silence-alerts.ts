@@ -3,6 +3,7 @@ import { faultFrom } from '../../core/fault.ts';
 import type { Clock, HttpDownload, OpenHttp } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 
 /** A silence expires this long after its run is killed. */
 const silenceDuration: Millis = minutes(5);
@@ -30,7 +31,7 @@ export async function silenceAlerts({ spec, run, openHttp, clock, emit }: Silenc
   const startsAt = clock.now().toISOString();
   let id: string | undefined;
   const call = async (what: Parameters<OpenHttp>[0]): Promise<string> => {
-    const answer = await openHttp(what, AbortSignal.timeout(requestTimeout));
+    const answer = await openHttp(what, AbortSignal.timeout(scaleTimeout(requestTimeout)));
     const text = await textOf(answer);
     if (answer.status !== 200) throw new Error(`Alertmanager returned HTTP ${answer.status}: ${text.slice(0, 200)}`);
     return text;

@@ -1,6 +1,7 @@
 import { defineFault, faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 import { type BootMenuTarget, decideMenuKey, menuKeys, parseBootMenu } from '../../talos/index.ts';
 
@@ -62,7 +63,7 @@ export async function bootFromMenu({ name, power, wanted, clock }: MenuBoot, sto
     await clock.sleep(powerOffDelay, signal);
     seen.isOn = !signal.aborted;
     if (seen.isOn) await power.on(stop);
-    await clock.sleep(menuTimeout, signal);
+    await clock.sleep(scaleTimeout(menuTimeout), signal);
     if (seen.key !== menuKeys.boot) throw entryNotSelected({ name, version: wanted.version, why: seen.why });
     // Keep the console open until the last key has arrived.
     await clock.sleep(seconds(5), stop);

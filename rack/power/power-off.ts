@@ -2,6 +2,7 @@ import type { Gate } from '../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { MachinePower } from '../../pxe/index.ts';
 
 /** Delay between the two confirming reads. A BMC may report the requested state before it is reached. */
@@ -51,7 +52,7 @@ export function powerOffStep<Found>({
         return now - offSince >= confirmDelay ? done : blocked('is off; waiting to confirm the power state');
       }
       offSince = undefined;
-      const retryAfter = requested?.how === 'gently' ? shutdownTimeout : forceOffTimeout;
+      const retryAfter = requested?.how === 'gently' ? scaleTimeout(shutdownTimeout) : forceOffTimeout;
       if (requested !== undefined && now - requested.at < retryAfter)
         return blocked(requested.how === 'gently' ? 'is shutting down' : 'is powering off');
       if (requested === undefined) seen = await look?.(signal);

@@ -3,6 +3,7 @@ import { Journal } from '../../core/journal/journal.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { selectorClasses } from '../file/classes/selector-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { selectClassMachines } from '../machines/matching/select-class-machines.ts';
@@ -49,7 +50,7 @@ export async function completeRackFile(
   const open = await openRack({ ...options, rackFile: { ...rackFile, spec: recalled } }, ports);
   const leave = await open.serve();
   const lastEmitted = new Map<string, string>();
-  const deadline = clock.monotonic() + timeout;
+  const deadline = clock.monotonic() + scaleTimeout(timeout);
   const settles = selectorClasses(recalled).map(({ of, open: wants }) =>
     wants > 0 ? (of.settleMinutes ?? defaultSettleMinutes) : 0,
   );

@@ -1,4 +1,5 @@
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { ResponseBudget } from './response-budget.ts';
 import type { SharedTimer } from './shared-timer.ts';
 
@@ -48,7 +49,7 @@ export class CallDeadline {
     this.#timer = timer;
     this.#signals = signal === undefined ? [closing] : [signal, closing];
     this.#mode = mode;
-    this.#deadline = deadline ?? defaultDeadlines[mode];
+    this.#deadline = scaleTimeout(deadline ?? defaultDeadlines[mode]);
     for (const one of this.#signals) one.addEventListener('abort', this.#onAbort, { once: true });
     this.#arm();
   }
@@ -60,7 +61,7 @@ export class CallDeadline {
 
   /** Whether the deadline is long enough for a timeout to indicate a dead connection. */
   get isConclusive(): boolean {
-    return this.#deadline >= minConclusiveDeadline;
+    return this.#deadline >= scaleTimeout(minConclusiveDeadline);
   }
 
   /** Registers the call to cancel, replacing any earlier one. */

@@ -3,6 +3,7 @@ import { create } from '@bufbuild/protobuf';
 import { Metadata, type ServiceError } from '@grpc/grpc-js';
 import { Fault } from '../../core/fault.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { MachineService } from '../gen/machine/machine_pb.ts';
 import { CallDeadline, type CallOptions } from './call-deadline.ts';
 import { envelopeError } from './envelope-error.ts';
@@ -209,7 +210,7 @@ function probeLiveness({ client, connection }: GrpcEndpoint, { timer, closing }:
   const { path, requestSerialize, responseDeserialize } = grpcMethod(version);
   const versionRequest = create(version.input);
   const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, versionRequest, () => forget());
-  const forget = timer.schedule(livenessTimeout, () => {
+  const forget = timer.schedule(scaleTimeout(livenessTimeout), () => {
     call.cancel();
     if (connection.bytesRead === bytesReadBefore) connection.destroySocket();
   });

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { ChannelCredentials } from '@grpc/grpc-js';
 import { seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { EndpointConnection } from './grpc-channel.ts';
 
 type CreateConnector = ChannelCredentials['_createSecureConnector'];
@@ -42,7 +43,7 @@ export class KeepAliveCredentials extends ChannelCredentials implements Endpoint
     const connector = this.#inner._createSecureConnector(...about);
     return {
       connect: (socket) => {
-        socket.setKeepAlive(true, keepAliveIdle);
+        socket.setKeepAlive(true, scaleTimeout(keepAliveIdle));
         this.#socket = socket;
         return connector.connect(socket);
       },

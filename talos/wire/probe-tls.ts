@@ -1,5 +1,6 @@
 import { connect, type SecureVersion, type TLSSocket } from 'node:tls';
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { anonymousTlsContext } from './anonymous-tls-context.ts';
 import { hostAndPort, portOf, type TalosTarget } from './open-channel.ts';
 import { talosCancelled, talosUnreachable } from './talos-faults.ts';
@@ -28,7 +29,7 @@ export function probeTls<Learned>(
   const about = { at: hostAndPort(target), call: 'a TLS handshake' };
   const learned = Promise.withResolvers<Learned>();
   const fail = (reason: string) => learned.reject(talosUnreachable({ ...about, reason }));
-  const late = AbortSignal.timeout(deadline);
+  const late = AbortSignal.timeout(scaleTimeout(deadline));
   const either = signal === undefined ? late : AbortSignal.any([signal, late]);
   const onAbort = () =>
     signal?.aborted ? learned.reject(talosCancelled({ ...about, reason: 'cancelled' })) : fail('no answer in time');

@@ -2,6 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 
 const etcdUnhealthy = defineFault<{ problems: readonly string[]; what: string }>('installer/etcd-unhealthy', {
@@ -41,7 +42,7 @@ export function etcdHealthGate({ what, ask, clock }: EtcdHealthGateOptions): Gat
         return pass;
       }
       unhealthySince ??= clock.monotonic();
-      const isTimedOut = clock.monotonic() - unhealthySince >= unhealthyTimeout;
+      const isTimedOut = clock.monotonic() - unhealthySince >= scaleTimeout(unhealthyTimeout);
       return isTimedOut ? stop(etcdUnhealthy({ problems, what })) : wait(problems.join('; '));
     },
   };

@@ -2,6 +2,7 @@ import { defineFault } from '../../../core/fault.ts';
 import { inSequence } from '../../../core/plan/in-sequence.ts';
 import { blocked, type Plan } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { removeMember } from '../../../rack/access/remove-member.ts';
 import { backupStep } from '../backup/backup-step.ts';
@@ -36,7 +37,7 @@ export function stuckMemberPlan(
       unless({ isHealthy, isLearner }) {
         if (isHealthy && !isLearner) throw votesAgain({ name });
         since ??= clock.monotonic();
-        return clock.monotonic() - since < promotionTimeout
+        return clock.monotonic() - since < scaleTimeout(promotionTimeout)
           ? blocked('is not voting; waiting up to 5 minutes')
           : undefined;
       },

@@ -4,6 +4,7 @@ import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
 import { blocked, done, type Step } from '../../../core/plan/step.ts';
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import type { InspectAddress } from '../../../rack/machines/matching/find-machine.ts';
 import type { Identity } from '../../../rack/machines/matching/resolve-machines.ts';
@@ -75,12 +76,13 @@ export function confirmUnreachable({ name, addresses, isIt, look, kube, clock }:
       if (why !== undefined) {
         unreachableSince = undefined;
         uncertainSince ??= now;
-        if (now - uncertainSince >= uncertaintyTimeout) throw stillAlive({ name, why });
+        if (now - uncertainSince >= scaleTimeout(uncertaintyTimeout)) throw stillAlive({ name, why });
         return blocked(why);
       }
       uncertainSince = undefined;
       unreachableSince ??= now;
-      if (now - unreachableSince >= (isKubeUnreachable ? uncertaintyTimeout : unreachablePeriod)) return done;
+      if (now - unreachableSince >= scaleTimeout(isKubeUnreachable ? uncertaintyTimeout : unreachablePeriod))
+        return done;
       return blocked(
         isKubeUnreachable
           ? 'is unreachable, and the Kubernetes API is too; watching for 3 minutes'

@@ -4,6 +4,7 @@ import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { plural } from '../../../core/values/plural.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
@@ -94,7 +95,7 @@ function waitForNodesReady(
   let since: Millis | undefined;
   return {
     id: 'nodes-back',
-    title: `Wait up to ${nodesReadyTimeout / minutes(1)} minutes for ${plural(names.length, 'node')} to be Ready`,
+    title: `Wait up to ${scaleTimeout(nodesReadyTimeout) / minutes(1)} minutes for ${plural(names.length, 'node')} to be Ready`,
     after,
     timeout: minutes(45),
     check: (_past, signal) =>
@@ -105,7 +106,9 @@ function waitForNodesReady(
           const is = nodeReadiness(node);
           return is.kind === 'ready' || !names.includes(node.metadata.name) ? [] : [is.reason];
         });
-        return away.length === 0 || clock.monotonic() - since >= nodesReadyTimeout ? done : blocked(away.join('; '));
+        return away.length === 0 || clock.monotonic() - since >= scaleTimeout(nodesReadyTimeout)
+          ? done
+          : blocked(away.join('; '));
       }),
   };
 }

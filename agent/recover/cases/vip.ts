@@ -1,5 +1,6 @@
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { findAddressHolder } from '../../../installer/preflight/probes/find-address-holder.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
@@ -60,7 +61,7 @@ async function moveVip(rack: OpenRack, policy: RebootPolicy): Promise<RunOutcome
 
 async function settledVip(rack: OpenRack): Promise<VipFacts> {
   const { clock } = rack.ports;
-  const until = clock.monotonic() + failoverTimeout;
+  const until = clock.monotonic() + scaleTimeout(failoverTimeout);
   for (;;) {
     const vip = await inspectVip(rack, memberDeps(rack).controlPlanes);
     if (isVipHealthy(vip) || clock.monotonic() >= until || rack.options.pause.aborted) return vip;

@@ -1,5 +1,6 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { parseTimestamp } from '../../../core/values/timestamp.ts';
 import type { PowerState } from '../../../pxe/index.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
@@ -40,6 +41,6 @@ async function stateOf(rack: OpenRack, entry: MachineSpec): Promise<RecoveryPowe
   const last = rack.journal.entries.findLast(
     ({ record }) => record.type === 'step.started' && record.step === bringBackStepId(entry.name),
   );
-  const isRecent = rack.ports.clock.now().getTime() - (parseTimestamp(last?.at ?? '') ?? 0) < bootTimeout;
+  const isRecent = rack.ports.clock.now().getTime() - (parseTimestamp(last?.at ?? '') ?? 0) < scaleTimeout(bootTimeout);
   return state !== undefined && state !== 'off' && isRecent ? 'starting' : state;
 }

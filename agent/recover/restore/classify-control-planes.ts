@@ -1,5 +1,6 @@
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import { wipeEtcdStepId } from '../../../rack/memory/etcd-restore.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
@@ -32,7 +33,7 @@ export async function classifyControlPlanes(rack: OpenRack, rebootTimeout: Milli
       ({ mode, stage }) => (stage === 'resetting' || stage === 'rebooting' ? 'silent' : mode),
       () => 'silent' as const,
     );
-  const until = clock.monotonic() + rebootTimeout;
+  const until = clock.monotonic() + scaleTimeout(rebootTimeout);
   const modeOf = async (entry: MachineSpec) => {
     let mode = await look(entry);
     if (mode !== 'silent' || !journal.pastOf(wipeEtcdStepId(entry.name)).uncertain) return mode;

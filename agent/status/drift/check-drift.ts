@@ -4,6 +4,7 @@ import { emptyRack, observe } from '../../../core/machines/rack.ts';
 import type { Clock, Files, Random } from '../../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { inventoryPath } from '../../../rack/machines/inventory/inventory-path.ts';
 import { openInventory } from '../../../rack/machines/inventory/open-inventory.ts';
 import { readTalos } from '../../../rack/machines/inventory/read-talos.ts';
@@ -111,7 +112,7 @@ async function withTimeout<T>(
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T | Fault> {
   const [late, over] = [new AbortController(), new AbortController()];
-  void clock.sleep(span, over.signal).then(() => late.abort());
+  void clock.sleep(scaleTimeout(span), over.signal).then(() => late.abort());
   try {
     return await work(late.signal);
   } catch (thrown) {

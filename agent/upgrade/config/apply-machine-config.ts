@@ -3,6 +3,7 @@ import type { Gate } from '../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { settingsStepId } from '../../../rack/memory/machine-history.ts';
 import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
 import { readConfig } from '../../status/drift/read-config.ts';
@@ -154,6 +155,6 @@ async function stageAndReboot(
       ({ stage, bootMark }) => stage === 'running' && bootMark === observation.bootMark,
       () => false,
     );
-  while (!signal.aborted && clock.monotonic() - requestedAt < shutdownTimeout && (await isStillUp()))
+  while (!signal.aborted && clock.monotonic() - requestedAt < scaleTimeout(shutdownTimeout) && (await isStillUp()))
     await clock.sleep(pollInterval, signal);
 }

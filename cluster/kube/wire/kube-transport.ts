@@ -1,6 +1,7 @@
 import { Agent } from 'node:https';
 import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { execInPod, type PodCommand } from './exec-in-pod.ts';
 import { httpsRequest } from './https-request.ts';
 import { faultFromResponse, type RequestContext, unreachableFault } from './kube-faults.ts';
@@ -90,7 +91,7 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
     work: (opened: Opened, ended: AbortSignal) => Promise<T>,
   ): Promise<T> => {
     const context = await contextOf(request);
-    const { deadline = defaultDeadline } = request;
+    const deadline = scaleTimeout(request.deadline ?? defaultDeadline);
     const late = AbortSignal.timeout(deadline);
     try {
       return await work(await opening(), signal === undefined ? late : AbortSignal.any([signal, late]));

@@ -1,5 +1,6 @@
 import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import type { KubeClient } from '../../kube/kube-client.ts';
 import { dig, digList, type KubeObject } from '../../kube/kube-object.ts';
 import { parseServiceResponse, type ServicePath } from '../../kube/service-proxy.ts';
@@ -38,7 +39,16 @@ export function throughController(kube: KubeClient): Pick<KubeClient, 'askServic
     const pod = (await kube.list('v1', 'Pod', namespace, signal)).find((one) => serves(one, name))?.metadata.name;
     if (pod === undefined) throw controllerUnreachable({ why: 'none of its pods is ready' });
     const words = [
-      ...['curl', '--silent', '--show-error', '--noproxy', '*', '--max-time', String(deadline / 1000), ...keys],
+      ...[
+        'curl',
+        '--silent',
+        '--show-error',
+        '--noproxy',
+        '*',
+        '--max-time',
+        String(scaleTimeout(deadline) / 1000),
+        ...keys,
+      ],
       ...(body === undefined ? [] : ['--header', 'Content-Type: application/json', '--data-raw', JSON.stringify(body)]),
       ...['--write-out', '%{http_code}', '--request', method, `https://${name}:${securePort}${path}`],
     ];

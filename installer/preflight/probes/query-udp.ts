@@ -1,5 +1,6 @@
 import type { Clock, Endpoint, Network } from '../../../core/ports.ts';
 import { seconds } from '../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 
 export interface UdpQuery<Answer> {
   readonly to: Endpoint;
@@ -38,7 +39,10 @@ export async function queryUdp<Answer>(
   try {
     for (let attempt = 0; attempt < attempts && !signal.aborted; attempt += 1) {
       socket.send(encode(), to);
-      const answer = await Promise.race([answered.promise, clock.sleep(responseTimeout, either).then(() => undefined)]);
+      const answer = await Promise.race([
+        answered.promise,
+        clock.sleep(scaleTimeout(responseTimeout), either).then(() => undefined),
+      ]);
       if (answer !== undefined) return answer;
     }
     return undefined;

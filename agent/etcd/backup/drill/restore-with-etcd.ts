@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { defineFault } from '../../../../core/fault.ts';
 import type { Clock, RunProgram } from '../../../../core/ports.ts';
 import { minutes, seconds } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 
 export const restoreFailed = defineFault<{ by: string; says: string }>('agent/restore-drill-failed', {
   kind: 'operator',
@@ -76,7 +77,7 @@ export async function restoreWithEtcd(
     while (status.exitCode !== 0) {
       if (status.exitCode === undefined) return { missing: 'etcdctl is not installed on this computer' };
       if (ended !== undefined && /downgrade/.test(ended)) return { missing: `${by} is older than the cluster's etcd` };
-      if (ended !== undefined || clock.monotonic() - since > startTimeout)
+      if (ended !== undefined || clock.monotonic() - since > scaleTimeout(startTimeout))
         throw restoreFailed({ by, says: lastLine(ended ?? status.output) });
       await clock.sleep(seconds(0.5), signal);
       status = await etcdctl('endpoint', 'status');

@@ -1,4 +1,5 @@
 import { type Millis, minutes } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 import { ensureMachine } from '../../../../rack/machines/matching/ensure-machine.ts';
 import { runReboot } from '../../../power/reboot/run-reboot.ts';
 import { responseOf } from '../../../status/cluster-facts.ts';
@@ -27,7 +28,7 @@ export const etcdCutOff: RecoveryCase = perMachineCase({
       type: 'plan.doubted',
       reason: `Waiting 1 minute for it to reconnect. A reboot will not fix a switch or firewall problem. ${remedy}`,
     });
-    await rack.ports.clock.sleep(reconnectTimeout, pause);
+    await rack.ports.clock.sleep(scaleTimeout(reconnectTimeout), pause);
     if (pause.aborted) return { kind: 'interrupted' };
     const entry = ensureMachine(rackFile.spec, machine);
     const { leader } = await rack.cluster.talos(entry, (client) => client.etcdStatus({ signal: stop }));

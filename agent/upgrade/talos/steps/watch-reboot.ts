@@ -3,6 +3,7 @@ import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import type { Clock } from '../../../../core/ports.ts';
 import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 import type { FindMachine } from '../../../../rack/machines/matching/find-machine.ts';
 import { runsTarget, systemName, systemOf, type UpgradeTarget } from '../../../../rack/machines/upgrade-target.ts';
 import { upgradeStepId } from '../../../../rack/memory/machine-history.ts';
@@ -61,7 +62,7 @@ export function findRebooting({ target, find, clock, recordFailure }: WatchReboo
     const { name } = entry;
     const noteDown = async (last: string) => {
       downSince ??= clock.monotonic();
-      if (clock.monotonic() - downSince < rebootTimeout) return;
+      if (clock.monotonic() - downSince < scaleTimeout(rebootTimeout)) return;
       const fault = notBack({ name, wanted: systemName(target), last });
       await recordFailure(entry, fault.message);
       throw fault;

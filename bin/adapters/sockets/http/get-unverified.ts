@@ -1,6 +1,7 @@
 import { request } from 'node:https';
 import type { HttpResult } from '../../../../core/ports.ts';
 import { seconds } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 import { readResponse } from './read-response.ts';
 
 const requestTimeout = seconds(5);
@@ -10,7 +11,7 @@ const requestTimeout = seconds(5);
  * redirects.
  */
 export function getUnverified(url: string, signal: AbortSignal): Promise<HttpResult> {
-  const combinedSignal = AbortSignal.any([AbortSignal.timeout(requestTimeout), signal]);
+  const combinedSignal = AbortSignal.any([AbortSignal.timeout(scaleTimeout(requestTimeout)), signal]);
   const call = request(url, { rejectUnauthorized: false, signal: combinedSignal, agent: false });
   const answer = readResponse(call);
   call.end();

@@ -1,5 +1,6 @@
 import type { FetchHttp } from '../../../../core/ports.ts';
 import { seconds } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 import { httpRequestFailed } from '../../platform-faults.ts';
 import { getUnverified } from './get-unverified.ts';
 
@@ -9,7 +10,7 @@ const maxBodyBytes = 1_000_000;
 
 /** Sends a request with `fetch`, following redirects. */
 export const askHttp: FetchHttp = async ({ method, url, headers = {}, anyCertificate = false }, signal) => {
-  const timeoutSignal = AbortSignal.timeout(requestTimeout);
+  const timeoutSignal = AbortSignal.timeout(scaleTimeout(requestTimeout));
   try {
     if (anyCertificate) return await getUnverified(url, signal);
     const answer = await fetch(url, { method, headers, signal: AbortSignal.any([timeoutSignal, signal]) });
@@ -23,6 +24,6 @@ export const askHttp: FetchHttp = async ({ method, url, headers = {}, anyCertifi
 
 function reasonOf(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
-  if (thrown.name === 'TimeoutError') return `timed out after ${requestTimeout / 1000}s`;
+  if (thrown.name === 'TimeoutError') return `timed out after ${scaleTimeout(requestTimeout) / 1000}s`;
   return thrown.cause instanceof Error ? thrown.cause.message : thrown.message;
 }

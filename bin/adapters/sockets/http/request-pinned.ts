@@ -2,6 +2,7 @@ import { request } from 'node:https';
 import { connect, type TLSSocket } from 'node:tls';
 import { type FetchPinned } from '../../../../core/ports.ts';
 import { seconds } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 import { certificateUntrusted, httpRequestFailed } from '../../platform-faults.ts';
 import { readResponse } from './read-response.ts';
 
@@ -10,7 +11,7 @@ const requestTimeout = seconds(30);
 
 /** Sends an HTTPS request, but only after connecting and verifying the server's certificate. */
 export const askPinned: FetchPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
-  const combinedSignal = AbortSignal.any([AbortSignal.timeout(requestTimeout), signal]);
+  const combinedSignal = AbortSignal.any([AbortSignal.timeout(scaleTimeout(requestTimeout)), signal]);
   const requestFailed = (cause: unknown) =>
     httpRequestFailed({ url, why: cause instanceof Error ? cause.message : String(cause) }, { cause });
   const socket = await connectTo(new URL(url), combinedSignal).catch((cause: unknown) => {
