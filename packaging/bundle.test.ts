@@ -2,14 +2,12 @@ import type { OutputChunk } from 'rolldown';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bundle, together } from './bundle.ts';
 
-/**
- * Packages that only some commands need: rendering, machine and cluster clients, decryption, selectors and error
- * locations.
- */
-const heavy = [
-  ...['ink', 'react', '@grpc', 'protobufjs', '@bufbuild', '@kubernetes', '@peculiar', 'koffi', 'execa', 'zod'],
-  ...['age-encryption', '@noble', '@marcbachmann', 'yaml'],
+/** Packages that only some commands need: rendering, machine and cluster clients, and decryption. */
+const clients = [
+  ...['ink', 'react', '@grpc', 'protobufjs', '@bufbuild', '@kubernetes', '@peculiar', 'koffi', 'execa'],
+  ...['age-encryption', '@noble', 'systeminformation'],
 ];
+const parsers = ['zod', 'yaml', 'js-yaml', '@marcbachmann'];
 
 describe('what a command loads', () => {
   let chunks: readonly OutputChunk[];
@@ -39,8 +37,8 @@ describe('what a command loads', () => {
 
   it('loads only commander for --version, --help and completion', () => {
     expect(start()).toContain('commander');
-    const slow = ['node:http', 'node:dgram', 'node:tls', 'node:crypto', 'node:process', 'node:child_process'];
-    expect(among([...heavy, 'js-yaml', ...slow], start())).toEqual([]);
+    const slow = ['node:http', 'node:dgram', 'node:tls', 'node:crypto'];
+    expect(among([...clients, ...parsers, ...slow], start())).toEqual([]);
   });
 
   it('emits the TUI reader thread as a separate entry that does not run the CLI again', () => {
@@ -61,26 +59,17 @@ describe('what a command loads', () => {
   });
 
   it('puts the code that all commands share into one chunk', () => {
-    const parts = ['run-process.ts', 'printing/answer.ts', 'printing/print-listing.ts', 'paths/find-state.ts'];
+    const parts = ['run-process.ts', 'printing/report-faults.ts', 'printing/print-listing.ts', 'paths/find-state.ts'];
     expect(new Set(parts.flatMap(withModule)).size).toBe(1);
     expect(parts.flatMap(withModule)).toHaveLength(parts.length);
   });
 
-  it.each(['look/journal', 'boot/boot-trace', 'look/get-racks', 'install/print-schema'])(
-    'loads no rack file reader for %s',
-    (name) => {
-      const packages = packagesOf(withModule(`bin/actions/${name}.ts`));
-      expect(packages).toContain('commander');
-      expect(among([...heavy, 'js-yaml'], packages)).toEqual([]);
-    },
-  );
-
-  it.each(['install/validate', 'boot/dhcp-print', 'look/get-machines', 'look/describe-machine', 'access/list-certs'])(
-    'loads no API client or TUI for %s',
-    (name) => {
-      const packages = packagesOf(withModule(`bin/actions/${name}.ts`));
-      expect(packages).toContain('js-yaml');
-      expect(among(heavy, packages)).toEqual([]);
-    },
-  );
+  it.each([
+    ...['install/validate', 'install/print-schema', 'boot/dhcp-print', 'boot/boot-trace', 'access/list-certs'],
+    ...['inspect/journal', 'inspect/get-racks', 'inspect/get-machines', 'inspect/describe-machine'],
+  ])('loads no API client or TUI for %s', (name) => {
+    const packages = packagesOf(withModule(`bin/actions/${name}.ts`));
+    expect(packages).not.toEqual([]);
+    expect(among(clients, packages)).toEqual([]);
+  });
 });

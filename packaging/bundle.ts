@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import { build, type OutputChunk } from 'rolldown';
-import { prepareModules, usedLate } from './prepare-modules.ts';
 
 /**
  * Modules that are loaded together share one chunk with their dependencies: each extra file adds about 2 ms to startup.
@@ -11,11 +10,7 @@ export const together = [
     name: 'start',
     test: /\/bin\/(run-process|session\/(printing\/(report-faults|watch-list|print-listing)|paths\/find-state))\.ts$/,
   },
-  { name: 'yaml-values', test: /\/js-yaml\// },
-  { name: 'quick-zod', test: /^rackwright:zod$/ },
-  { name: 'certificates', test: /\/bin\/actions\/access\/list-certs\.ts$/ },
   { name: 'rack-file', test: /\/bin\/session\/rack\/load-rack\.ts$/ },
-  { name: 'machines', test: /\/bin\/actions\/inspect\/get-machines\.ts$/ },
 ];
 
 /** Worker thread entry points. The code that opens a thread finds it by this name, next to its own file. */
@@ -30,8 +25,7 @@ const withSideEffects = /\/node_modules\/(?!@kubernetes\/client-node\/dist\/)/;
  */
 export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Promise<readonly OutputChunk[]> {
   const { output } = await build({
-    // `prepareModules` wants the others as files of their own.
-    input: { [basename(program, '.ts')]: program, ...threads, zod: 'zod', ...usedLate },
+    input: { [basename(program, '.ts')]: program, ...threads },
     platform: 'node',
     // react-devtools-core is only for developing Ink and is never loaded.
     external: ['koffi', 'react-devtools-core'],
@@ -40,7 +34,6 @@ export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Pr
       moduleSideEffects: (id) =>
         [program, ...Object.values(threads)].some((one) => id.endsWith(one)) || withSideEffects.test(id),
     },
-    plugins: [...prepareModules],
     logLevel: 'warn',
     write: folder !== undefined,
     output: {

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { chmod, mkdir, mkdtemp, readdir, rename, rm, utimes, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readdir, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -39,11 +39,8 @@ describe('the command installed by npm run setup', () => {
     await run('../node', ['--input-type=module', '--eval', load], where);
   }, 120_000);
 
-  it('reads a good rack file without zod', async () => {
-    const zod = join(prefix, 'local/lib/rackwright/first/lib/zod.js');
-    await rename(zod, `${zod}.away`);
+  it('validates a rack file', async () => {
     const { stdout } = await run(command, ['validate', resolve('examples/three-nodes/rack.yaml')]);
-    await rename(`${zod}.away`, zod);
     expect(stdout).toContain('is valid');
   });
 

@@ -28,6 +28,7 @@ export { promptRack } from './discovery/wizard/prompt-rack.ts';
 export { runWizard } from './discovery/wizard/run-wizard.ts';
 export { loadRackFile } from './file/load-rack-file.ts';
 export type { RackFile } from './file/parse-rack-file.ts';
+export { parseRackName } from './file/parse-rack-name.ts';
 export { rackFileMissing } from './file/rack-file-faults.ts';
 export { rackJsonSchema } from './file/rack-json-schema.ts';
 export { withFingerprints } from './file/with-fingerprints.ts';

@@ -1,4 +1,3 @@
-import { CORE_SCHEMA, loadAll } from 'js-yaml';
 import { parseAllDocuments } from 'yaml';
 import { defineFault } from '../../core/fault.ts';
 import type { KubeObject } from './kube-object.ts';
@@ -16,25 +15,6 @@ const notAManifest = defineFault<{ file: string; document: number; why: string }
  * `kube/not-a-manifest` gives the document and its position.
  */
 export function parseManifests(text: string, file: string): readonly KubeObject[] {
-  return parseFast(text) ?? parseWithPositions(text, file);
-}
-
-/**
- * The fast path: three times as fast, but without positions. Returns `undefined` if an object is invalid, or if the
- * text has something that the two parsers could read differently: a directive, an alias or a custom tag.
- */
-function parseFast(text: string): readonly KubeObject[] | undefined {
-  if (/^%/m.test(text)) return undefined;
-  try {
-    const values = loadAll(text, { schema: CORE_SCHEMA, maxAliases: 0 }).filter((value) => value !== null);
-    const items = values.flatMap(itemsOf);
-    return items.every((item) => objectProblem(item) === undefined) ? (items as KubeObject[]) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function parseWithPositions(text: string, file: string): readonly KubeObject[] {
   const objects: KubeObject[] = [];
   const documents = parseAllDocuments(text, { prettyErrors: false });
   documents.forEach((document, index) => {

@@ -1,5 +1,4 @@
-import { CORE_SCHEMA, load } from 'js-yaml';
-import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
+import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, type Node, parseDocument, visit } from 'yaml';
 import type { SourceLocation } from '../../core/fault.ts';
 import { renderPath } from '../../core/rack-spec/check-rack-spec.ts';
 
@@ -20,33 +19,22 @@ export interface RackDocument {
   readonly source: (path: readonly PropertyKey[]) => ValueSource | undefined;
 }
 
-/** Parses a rack file as YAML. Source positions are computed on first use, because that is the slowest part. */
+/** Parses a rack file as YAML. */
 export function readRackDocument(file: string, text: string): RackDocument {
-  const values = parseWithoutPositions(text);
-  let found: Places | undefined;
-  const places = () => {
-    found ??= findPlaces(text);
-    return found;
-  };
+  const { document, at } = parseWithPositions(text);
   return {
     file,
     get values() {
-      return values ?? (places().document.toJS() as unknown);
+      return document.toJS() as unknown;
     },
-    get problems() {
-      if (values !== undefined) return [];
-      const { document, at } = places();
-      return document.errors.map(({ pos, message }) => ({
-        place: { file, path: '', ...at(pos[0]) },
-        message: (message.split('\n')[0] ?? message).replace(/ at line \d+, column \d+:?$/, ''),
-      }));
-    },
+    problems: document.errors.map(({ pos, message }) => ({
+      place: { file, path: '', ...at(pos[0]) },
+      message: (message.split('\n')[0] ?? message).replace(/ at line \d+, column \d+:?$/, ''),
+    })),
     place(path) {
-      const { document, at } = places();
       return { file, path: renderPath(path), ...at(find(document.contents, path).offset) };
     },
     source(path) {
-      const { document, at } = places();
       const { node, isWhole } = find(document.contents, path);
       if (!isWhole || !isNode(node) || !node.range) return undefined;
       const { line, column } = at(node.range[0]);
@@ -59,24 +47,16 @@ export function readRackDocument(file: string, text: string): RackDocument {
   };
 }
 
-/**
- * Parses values without source positions. Returns `undefined` for invalid YAML, and for features on which the two
- * parsers could disagree: directives, aliases and custom tags.
- */
-function parseWithoutPositions(text: string): unknown {
-  if (/^%/m.test(text)) return undefined;
-  try {
-    return load(text, { schema: CORE_SCHEMA, maxAliases: 0 });
-  } catch {
-    return undefined;
-  }
-}
-
-type Places = ReturnType<typeof findPlaces>;
-
-function findPlaces(text: string) {
+function parseWithPositions(text: string) {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, uniqueKeys: true });
+  visit(document, {
+    // A serial number such as 1234E5678 looks like a float that overflows, and can only be meant as a string.
+    Scalar(_, node) {
+      if (typeof node.value === 'number' && !Number.isFinite(node.value) && /\d/.test(node.source ?? ''))
+        node.value = node.source;
+    },
+  });
   const at = (offset: number) => {
     const { line, col } = lines.linePos(offset);
     return { line, column: col };

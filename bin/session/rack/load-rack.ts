@@ -3,6 +3,7 @@ import type { PowerLogin } from '../../../pxe/index.ts';
 import {
   type BucketCredentials,
   loadRackFile,
+  parseRackName,
   type RackFile,
   rackFileMissing,
   withClassMachines,
@@ -54,4 +55,13 @@ export async function loadRack(
     identityPath: identityPathOf(env),
     cacheDirectory: assetCacheOf(env),
   };
+}
+
+/** Reads only the name from a rack file. Returns `undefined` if the file is missing or has no valid name. */
+export async function readRackName(
+  path: string,
+  { files, workingDirectory }: Pick<World, 'files' | 'workingDirectory'>,
+): Promise<string | undefined> {
+  const text = await files.readText(resolve(workingDirectory, path));
+  return text === undefined ? undefined : parseRackName(path, text);
 }
