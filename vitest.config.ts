@@ -17,7 +17,11 @@ export default defineConfig({
   test: {
     retry: 0,
     projects: [
-      suite('unit', ['!(test|dist|node_modules)/**/*.test.{ts,tsx}', 'test/runner/*.test.ts'], 30_000),
+      suite(
+        'unit',
+        ['!(test|dist|node_modules)/**/*.test.{ts,tsx}', 'test/{runner,compatibility,docs}/*.test.ts'],
+        30_000,
+      ),
       onRacks(suite('sim', ['test/sim/**/*.test.ts'], 600_000)),
       onRacks(suite('attack', ['test/attack/**/*.test.ts'], 300_000)),
       suite('interop', ['test/interop/**/*.test.ts'], 60_000),

@@ -4,7 +4,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^(pxe\/power|rack\/power|agent\/power)\//, /^test\/.*(bmc|power)/],
   [/^(node-agent|packaging\/node-image)\//, /^test\/kernel\//],
   [/^talos\//, /^test\/(attack\/|peers\/([^/]*(config|oracle|talos|validation|document|schematic)[^/]*)$)/],
-  [/^(ui|bin\/screen)\//, /^test\/terminal\//],
+  [/^(ui|bin\/tui)\//, /^test\/terminal\//],
   [/^bin\/(commands|completion)\//, /^test\/(interop\/completion|terminal\/first-rack)/],
   [/^installer\//, /^test\/(sim\/install|peers\/(install-path|flux-hand-off)|interop\/install)/],
   [/^cluster\/(kube|flux)\//, /^test\/peers\/(kube-apiserver|flux|kwok)/],
@@ -19,7 +19,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
 ];
 
 /** Paths that only the static checks and the unit tests, which always run, can be affected by. */
-const coveredByUnitTests = /\.md$|^docs\/|^(?!test\/).*\.test\.tsx?$|^test\/(bench|runner)\//;
+const coveredByUnitTests = /\.md$|^docs\/|^(?!test\/).*\.test\.tsx?$|^test\/(bench|runner|compatibility|docs)\//;
 
 export interface Affected {
   readonly files: ReadonlySet<string>;

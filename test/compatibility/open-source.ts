@@ -1,0 +1,38 @@
+import { join, relative } from 'node:path';
+import type { Node } from 'typescript/unstable/ast';
+import { API, type Checker } from 'typescript/unstable/sync';
+
+export interface SourceModule {
+  /** Relative to the root of the checkout. */
+  readonly path: string;
+  readonly nodes: readonly Node[];
+}
+
+export interface Source extends Disposable {
+  readonly modules: readonly SourceModule[];
+  readonly checker: Checker;
+}
+
+const productFolders = /^(agent|bin|cluster|core|installer|node-agent|pxe|rack|talos|ui)\//;
+const notProduct = /\.(test|fixture)\.tsx?$|\/(testing|gen)\//;
+
+/** Parses the product code of the checkout at `root`, without its tests. */
+export function openSource(root: string): Source {
+  const api = new API({ cwd: root });
+  const config = join(root, 'tsconfig.json');
+  const project = api.updateSnapshot({ openProjects: [config] }).getProject(config);
+  if (project === undefined) throw new Error(`cannot open ${config}`);
+  const modules = project.rootFiles.flatMap((file) => {
+    const path = relative(root, file);
+    const parsed = productFolders.test(path) && !notProduct.test(path) && project.program.getSourceFile(file);
+    return parsed ? [{ path, nodes: descendantsOf(parsed) }] : [];
+  });
+  return { modules, checker: project.checker, [Symbol.dispose]: () => api.close() };
+}
+
+/** Returns the node and everything below it. */
+export function descendantsOf(node: Node, found: Node[] = []): readonly Node[] {
+  found.push(node);
+  node.forEachChild((child) => void descendantsOf(child, found));
+  return found;
+}
