@@ -157,7 +157,7 @@ export type FetchHttp = (call: HttpCall, signal: AbortSignal) => Promise<HttpRes
 
 /** A request to a server identified by a pinned certificate, such as a BMC. */
 export interface PinnedCall {
-  readonly method: 'GET' | 'POST' | 'PATCH';
+  readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
   /** HTTPS. */
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;

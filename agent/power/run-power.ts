@@ -7,6 +7,7 @@ import { describeRemoval } from '../../rack/memory/removed-machines.ts';
 import { powerOffStep } from '../../rack/power/power-off.ts';
 import { powerOnStep } from '../../rack/power/power-on.ts';
 import { requirePowerControl } from '../../rack/power/require-power-control.ts';
+import { shutDownThroughTalos } from '../../rack/power/shut-down-through-talos.ts';
 import { type Approval, requestApproval } from '../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../rack/run/operate.ts';
@@ -89,17 +90,18 @@ function planPower(
   policy: Pick<DisruptionPolicy, 'offlineBecause'>,
 ): Plan {
   const { clock } = rack.ports;
+  const { emit } = rack.options;
   const deps = { spec: rack.options.rackFile.spec, kube: rack.cluster.kube };
   const claimed = isKubeReachable ? [rack.claim.step] : [];
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
     // A machine that is not installed has nothing to boot from its disk.
-    const fromNetwork = !rack.memory.installOf(entry.name).isBegun;
+    const fromNetwork = rack.memory.installOf(entry.name).isBegun ? undefined : { emit };
     if (wish === 'on') return [powerOnStep({ entry, power, after: [], clock, fromNetwork })];
     const member = members.find((one) => one.entry === entry);
     const off = powerOffStep({
       ...{ name: entry.name, power, clock },
-      how: member?.observation === undefined ? 'hard' : 'gently',
+      ...(member?.observation && { graceful: { shutDown: shutDownThroughTalos(rack.cluster, entry), emit } }),
       after: member === undefined ? [] : before,
       ...(member === undefined ? {} : memberGates(rack, member, { isKubeReachable }, policy)),
     });

@@ -14,6 +14,9 @@ export interface IpmiTarget {
 
 const commandTimeout = seconds(30);
 
+/** ipmitool prints these and then works normally. */
+const harmlessWarning = /IANA PEN registry|HPM\.x Capabilities/;
+
 /** Builds an ipmitool command. The password is passed in the environment, where other users cannot see it. */
 export const ipmitoolCall = ({ address, port, login }: IpmiTarget, args: readonly string[]) => ({
   argv: ['ipmitool', '-I', 'lanplus', '-H', address, '-p', String(port), '-U', login.user, '-E', ...args],
@@ -27,9 +30,8 @@ export function ipmiPower(target: IpmiTarget, runProgram: RunProgram): MachinePo
     const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(scaleTimeout(commandTimeout))]);
     const { exitCode, output } = await runProgram(ipmitoolCall(target, args), combinedSignal);
     if (exitCode === undefined && output.includes('ENOENT')) throw ipmitoolMissing({ by });
-    // ipmitool exits with 0 even if the BMC rejects a boot override, so check its output too.
-    const failure = output.split('\n').findLast((line) => /^Error|failed/.test(line));
-    if (exitCode === 0 && failure === undefined) return output;
+    if (exitCode === 0) return output;
+    const failure = output.split('\n').findLast((line) => /^Error|failed/.test(line) && !harmlessWarning.test(line));
     const why = /Unable to establish/.test(failure ?? '')
       ? 'the BMC is unreachable or rejected the credentials'
       : (failure ?? (exitCode === undefined ? 'timed out' : `exit code ${exitCode}`));
@@ -51,7 +53,12 @@ export function ipmiPower(target: IpmiTarget, runProgram: RunProgram): MachinePo
     off: (how, signal) =>
       execute(['chassis', 'power', how === 'gently' ? 'soft' : 'off'], 'power off the machine', signal),
     identify: (isOn, signal) => execute(['chassis', 'identify', isOn ? 'force' : '0'], 'set the identify LED', signal),
-    bootFromNetworkOnce: (signal) =>
-      execute(['chassis', 'bootdev', 'pxe', 'options=efiboot'], 'set a one-time network boot', signal),
+    async bootFromNetworkOnce(signal) {
+      const what = 'set a one-time network boot';
+      const output = await run(['chassis', 'bootdev', 'pxe', 'options=efiboot'], what, signal);
+      // For this command alone, ipmitool exits with 0 when the BMC rejects it.
+      const why = /^Set Chassis Boot Parameter .*failed.*/m.exec(output)?.[0];
+      if (why !== undefined) throw powerRefused({ by, what, why });
+    },
   };
 }

@@ -16,6 +16,8 @@ export interface MachinePower {
   readonly by: string;
   /** The driver can only power on, without confirmation. Other calls reject with `pxe/power-cannot`. */
   readonly isWakeOnly?: true;
+  /** `off` may cut the power even when a graceful shutdown is requested, as a PDU does. */
+  readonly isHardOffOnly?: true;
   status(signal: AbortSignal): Promise<PowerState>;
   on(signal: AbortSignal): Promise<void>;
   /** `gently` requests an OS shutdown, which may be slow or ignored. `hard` cuts the power. */

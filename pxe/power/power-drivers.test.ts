@@ -27,6 +27,15 @@ describe('ipmiPower', () => {
     expect(calls[0]?.env).toEqual({ IPMI_PASSWORD: 'calvin' });
   });
 
+  it.each([
+    'IANA PEN registry open failed: No such file or directory',
+    'Get HPM.x Capabilities request failed, compcode = d4',
+  ])('ignores the warning "%s"', async (warning) => {
+    const power = ipmiPower(place, program({ output: `${warning}\nChassis Power is on\n` }).run);
+    expect(await power.status(signal)).toBe('on');
+    await expect(Promise.all([power.on(signal), power.bootFromNetworkOnce(signal)])).resolves.toHaveLength(2);
+  });
+
   it('detects failure from ipmitool’s output despite exit code 0', async () => {
     const refused = program({ output: 'Set Chassis Boot Parameter 5 failed: Invalid data field in request\n' });
     await expect(ipmiPower(place, refused.run).bootFromNetworkOnce(signal)).rejects.toThrow(/Invalid data field/);

@@ -9,6 +9,15 @@ export const powerRefused = defineFault<{ by: string; what: string; why: string 
   remedy: () => 'A restarting BMC can reject requests for several minutes. If the error persists, check its log.',
 });
 
+export const powerForbidden = defineFault<{ by: string; what: string; why: string }>('pxe/power-forbidden', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ by, what, why }) => `${by} accepted the login but refused to ${what}: ${why}`,
+  state: unchanged,
+  remedy: () =>
+    'Give the BMC account the Operator or Administrator role, and check whether the feature needs a licence.',
+});
+
 export const ipmitoolMissing = defineFault<{ by: string }>('pxe/ipmitool-missing', {
   kind: 'operator',
   title: ({ by }) => `${by} requires ipmitool, which is not installed on this host`,

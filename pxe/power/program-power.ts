@@ -32,6 +32,7 @@ export function programPower(
   };
   return {
     by,
+    isHardOffOnly: true,
     async status(signal) {
       const what = 'report the power state';
       // Use the last line; earlier ones may be warnings.

@@ -57,5 +57,7 @@ async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Ste
         });
         return undefined;
       });
-  return state === 'off' ? [powerOnStep({ entry, power, after: [], clock: ports.clock, fromNetwork: true })] : [];
+  return state === 'off'
+    ? [powerOnStep({ entry, power, after: [], clock: ports.clock, fromNetwork: { emit: options.emit } })]
+    : [];
 }

@@ -1,3 +1,5 @@
+import type { Emit } from '../../core/event.ts';
+import { faultFrom } from '../../core/fault.ts';
 import type { Gate } from '../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
@@ -12,10 +14,18 @@ const forceOffTimeout: Millis = seconds(30);
 /** A graceful shutdown has to stop the pods first. */
 const shutdownTimeout: Millis = minutes(5);
 
+export interface GracefulShutdown {
+  /** Requests the shutdown from the operating system. If that fails, the BMC is asked for an ACPI shutdown. */
+  readonly shutDown: (signal: AbortSignal) => Promise<void>;
+  /** Receives a warning when the power has to be cut after all. */
+  readonly emit: Emit;
+}
+
 export interface PowerOffOptions<Found = unknown> {
   readonly name: string;
   readonly power: MachinePower;
-  readonly how: 'gently' | 'hard';
+  /** Shuts the machine down gracefully first. Without it the power is cut at once. */
+  readonly graceful?: GracefulShutdown;
   readonly after: readonly string[];
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly gates?: readonly Gate<Found>[];
@@ -27,7 +37,7 @@ export interface PowerOffOptions<Found = unknown> {
 export function powerOffStep<Found>({
   name,
   power,
-  how,
+  graceful,
   after,
   clock,
   gates = [],
@@ -59,9 +69,30 @@ export function powerOffStep<Found>({
       return todo(state === 'on' ? 'is on' : 'is changing its power state', { found: seen });
     },
     async apply(_found, signal) {
-      const now = requested === undefined ? how : 'hard';
-      await power.off(now, signal);
-      requested = { at: clock.monotonic(), how: now };
+      const how = graceful !== undefined && requested === undefined ? 'gently' : 'hard';
+      if (graceful !== undefined && how === 'gently') await requestShutdown(name, power, graceful, signal);
+      else {
+        const reason = `${name} is still on ${shutdownTimeout / 60_000} minutes after the shutdown request: cutting its power`;
+        if (requested?.how === 'gently') graceful?.emit({ type: 'plan.doubted', reason });
+        await power.off('hard', signal);
+      }
+      requested = { at: clock.monotonic(), how };
     },
   });
+}
+
+async function requestShutdown(
+  name: string,
+  power: MachinePower,
+  { shutDown, emit }: GracefulShutdown,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    await shutDown(signal);
+  } catch (thrown) {
+    const fault = faultFrom(thrown);
+    if (fault.kind === 'bug' || signal.aborted) throw thrown;
+    if (!power.isHardOffOnly) return power.off('gently', signal);
+    emit({ type: 'plan.doubted', reason: `${name} cannot be shut down gracefully: ${fault.message}` });
+  }
 }

@@ -1,3 +1,4 @@
+import type { Emit } from '../../core/event.ts';
 import { faultFrom } from '../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
@@ -17,8 +18,8 @@ export interface PowerOnOptions {
   readonly clock: Pick<Clock, 'monotonic'>;
   /** The machine was just powered off and must stay off briefly. */
   readonly rests?: boolean;
-  /** Boot from the network once. */
-  readonly fromNetwork?: boolean;
+  /** Boot from the network once. `emit` receives a warning if the BMC refuses that. */
+  readonly fromNetwork?: { readonly emit: Emit } | undefined;
 }
 
 /**
@@ -55,6 +56,8 @@ export function powerOnStep({ entry, power, after, clock, rests, fromNetwork }: 
         await power.bootFromNetworkOnce(signal).catch((thrown: unknown) => {
           const fault = faultFrom(thrown);
           if (fault.kind === 'bug') throw fault;
+          const reason = `${name} boots by its own boot order, which may start an old system: ${fault.message}`;
+          fromNetwork.emit({ type: 'plan.doubted', reason });
         });
       await power.on(signal);
       requestedAt = clock.monotonic();

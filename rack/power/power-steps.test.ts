@@ -29,7 +29,7 @@ describe('powerOffStep', () => {
   it('is done after two off readings five seconds apart, and restarts the count after an on reading', async () => {
     const clock = new VirtualClock();
     const { power } = switchOf('off', 'on', 'off', 'off', 'off');
-    const step = powerOffStep({ name: 'cp-1', power, how: 'hard', after: [], clock });
+    const step = powerOffStep({ name: 'cp-1', power, after: [], clock });
     const kinds: string[] = [];
     for (let at = 0; at < 5; at += 1) {
       kinds.push((await step.check(past, signal)).kind);
@@ -38,16 +38,42 @@ describe('powerOffStep', () => {
     expect(kinds).toEqual(['blocked', 'todo', 'blocked', 'blocked', 'done']);
   });
 
-  it('requests a shutdown once and forces power off after five minutes', async () => {
+  function shuttingDown(talos: 'reachable' | 'unreachable', driver: Partial<MachinePower> = {}) {
     const clock = new VirtualClock();
     const { power, told } = switchOf('on');
-    const step = powerOffStep({ name: 'cp-1', power, how: 'gently', after: [], clock });
+    const shutDown = async () => {
+      if (talos === 'unreachable') throw powerRefused({ by: 'Talos', what: 'respond', why: 'timed out' });
+      told.push('talos');
+    };
+    const graceful = { shutDown, emit: ({ type }: { type: string }) => void told.push(type) };
+    return {
+      clock,
+      told,
+      step: powerOffStep({ name: 'cp-1', power: { ...power, ...driver }, graceful, after: [], clock }),
+    };
+  }
+
+  it('shuts down through Talos, and cuts the power with a warning only after five minutes', async () => {
+    const { clock, told, step } = shuttingDown('reachable');
     await applyStep(step);
+    await clock.sleep(seconds(299));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'is shutting down' });
-    await clock.sleep(seconds(301));
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
+    await clock.sleep(seconds(2));
     await applyStep(step);
-    expect(told).toEqual(['gently', 'hard']);
+    expect(told).toEqual(['talos', 'plan.doubted', 'hard']);
+  });
+
+  it('asks the BMC for a graceful shutdown when Talos is unreachable', async () => {
+    const { told, step } = shuttingDown('unreachable');
+    await applyStep(step);
+    expect(told).toEqual(['gently']);
+  });
+
+  it('does not let a PDU cut the power in place of a graceful shutdown', async () => {
+    const { told, step } = shuttingDown('unreachable', { isHardOffOnly: true });
+    await applyStep(step);
+    expect(told).toEqual(['plan.doubted']);
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked' });
   });
 });
 
@@ -62,12 +88,13 @@ describe('powerOnStep', () => {
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
   });
 
-  it('powers on even if the BMC rejects the boot override', async () => {
+  it('powers on with a warning if the BMC rejects the boot override', async () => {
     const { power, told } = switchOf('off');
     const bootFromNetworkOnce = () => Promise.reject(powerRefused({ by: 'it', what: 'do it', why: 'no' }));
     const stubborn = { ...power, bootFromNetworkOnce };
-    await applyStep(powerOnStep({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork: true }));
-    expect(told).toEqual(['on']);
+    const fromNetwork = { emit: (event: object) => void told.push(JSON.stringify(event)) };
+    await applyStep(powerOnStep({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork }));
+    expect(told).toEqual([expect.stringMatching(/plan\.doubted.*failed to do it: no/), 'on']);
   });
 
   it('claims only that a packet was sent for Wake-on-LAN', async () => {

@@ -52,7 +52,7 @@ describe('rackPower', () => {
       const power = await rackPower({ ...place, ...(powerLogin && { powerLogin }) }, ports())({ ...bare, name, bmc });
       await power?.status(signal).catch(() => undefined);
     }
-    const root = 'https://10.0.1.11:443/redfish/v1/';
+    const root = 'https://10.0.1.11/redfish/v1/';
     expect(asked).toEqual([`${root} root:all`, `${root} root:own`, `${root} me:now`]);
   });
 

@@ -35,7 +35,14 @@ it.each<[string, () => Plan | Promise<Plan>]>([
     () => configPlan([{ entry, differences: [], isCordoned: true }], deps as never, defaultPolicy()),
   ],
   ['a return to service', async () => (await proposeInService(rack, entry, {} as never)).plan()],
-  ['rack on', () => rackOnPlan({ workers: [], controlPlanes: [{ entry, power: {} as never }], kube, clock }, true)],
+  [
+    'rack on',
+    () =>
+      rackOnPlan(
+        { workers: [], controlPlanes: [{ entry, power: {} as never, graceful: {} as never }], kube, clock },
+        true,
+      ),
+  ],
 ])('%s waits for an unhealthy volume, even one with no replica on the machine', async (_what, plan) => {
   const [before, last] = (await plan()).slice(-2);
   expect(last?.after).toEqual([before?.id]);

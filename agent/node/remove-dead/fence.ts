@@ -28,7 +28,7 @@ const poweredOnAgain = defineFault<{ name: string; by: string; state: string }>(
 
 /** Builds a fence from a power control that is known to be reachable. */
 export const fenceBy = (name: string, power: MachinePower, clock: Pick<Clock, 'monotonic'>): Fence => ({
-  step: (after) => powerOffStep({ name, power, how: 'hard', after, clock }),
+  step: (after) => powerOffStep({ name, power, after, clock }),
   gate: {
     id: 'fenced',
     title: 'The dead machine is still powered off',

@@ -8,7 +8,7 @@ import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { powerOffStep } from '../../../rack/power/power-off.ts';
+import { type GracefulShutdown, powerOffStep } from '../../../rack/power/power-off.ts';
 import { powerOnStep } from '../../../rack/power/power-on.ts';
 import { cordonNode, uncordonNode } from '../../disruption/cordon.ts';
 import { waitForReplicas } from '../../disruption/volumes/wait-for-replicas.ts';
@@ -17,6 +17,7 @@ import { releaseVolumes } from './release-volumes.ts';
 export interface SwitchedMachine {
   readonly entry: MachineSpec;
   readonly power: MachinePower;
+  readonly graceful: GracefulShutdown;
 }
 
 export interface RackPlan {
@@ -50,8 +51,8 @@ function quiescePlan(names: readonly string[], kube: UseKube, first: Plan): Plan
 export function rackOffPlan({ workers, controlPlanes, kube, clock }: RackPlan, first: Plan | undefined): Plan {
   const names = [...workers, ...controlPlanes].map(({ entry }) => entry.name);
   const quiet = first === undefined ? [] : quiescePlan(names, kube, first);
-  const off = ({ entry, power }: SwitchedMachine, after: readonly string[]) =>
-    powerOffStep({ name: entry.name, power, clock, how: 'gently', after });
+  const off = ({ entry, power, graceful }: SwitchedMachine, after: readonly string[]) =>
+    powerOffStep({ name: entry.name, power, clock, graceful, after });
   let before = ids(quiet.slice(-1));
   const workersOff = workers.map((one) => off(one, before));
   if (workersOff.length > 0) before = ids(workersOff);

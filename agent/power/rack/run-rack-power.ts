@@ -1,6 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { requirePowerControl } from '../../../rack/power/require-power-control.ts';
+import { shutDownThroughTalos } from '../../../rack/power/shut-down-through-talos.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
@@ -36,7 +37,10 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
   // Removed machines are no longer part of the rack and must not be powered on.
   const machines = spec.machines.filter((entry) => removedMachineFor(rack, entry) === undefined);
   const switched: SwitchedMachine[] = [];
-  for (const entry of machines) switched.push({ entry, power: requirePowerControl(entry, await rack.power(entry)) });
+  for (const entry of machines) {
+    const graceful = { shutDown: shutDownThroughTalos(cluster, entry), emit: options.emit };
+    switched.push({ entry, power: requirePowerControl(entry, await rack.power(entry)), graceful });
+  }
   const isKubeReachable = wish === 'off' && (await isKubernetesReachable(rack));
   const leader = wish === 'off' ? await leaderAmong(rack, machines) : undefined;
   const those = (role: MachineSpec['role']) => switched.filter(({ entry }) => entry.role === role);

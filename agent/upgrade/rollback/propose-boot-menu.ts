@@ -36,7 +36,7 @@ export async function proposeBootMenu(
   if (power === undefined || followConsole === undefined)
     throw bootMenuUnavailable({ name, why: 'the rack file names no BMC with a serial console for it' });
   const unreachable = unreachableGate(name, { kube: rack.cluster.kube, answers });
-  const off = powerOffStep({ name, power, how: 'hard', after: [], clock, gates: [...gates, unreachable] });
+  const off = powerOffStep({ name, power, after: [], clock, gates: [...gates, unreachable] });
   const plan: Plan = [
     off,
     {

@@ -1,3 +1,4 @@
+import { faultFrom } from '../../../core/fault.ts';
 import { isIdentifyingUuid, isSameUuid } from '../../../core/values/smbios-uuid.ts';
 import { systemAmbiguous } from '../power-faults.ts';
 import type { RedfishCalls, RedfishObject } from './redfish-calls.ts';
@@ -19,16 +20,26 @@ export async function findSystem(
   const root = await calls.get('/redfish/v1/', signal);
   const { Members: members } = await calls.get(linkIn(root['Systems']) ?? '/redfish/v1/Systems', signal);
   const paths = (Array.isArray(members) ? members : []).flatMap((member) => linkIn(member) ?? []);
-  const systems: RedfishSystem[] = [];
-  for (const path of paths) systems.push({ path, content: await calls.get(path, signal) });
   const uuidOfSystem = ({ content: { UUID: own } }: RedfishSystem) =>
     typeof own === 'string' ? own.toLowerCase() : '';
-  const same = systems.find((one) => uuid !== undefined && isSameUuid(uuidOfSystem(one), uuid));
+  const systems: RedfishSystem[] = [];
+  const failures: unknown[] = [];
+  for (const path of paths) {
+    // In a chassis, another node's system may be unavailable. That matters only if ours is not among the rest.
+    const content = await calls.get(path, signal).catch((thrown: unknown) => {
+      if (faultFrom(thrown).kind !== 'environment') throw thrown;
+      failures.push(thrown);
+    });
+    if (content === undefined) continue;
+    if (uuid !== undefined && isSameUuid(uuidOfSystem({ path, content }), uuid)) return { path, content };
+    systems.push({ path, content });
+  }
+  if (failures.length > 0) throw failures[0];
   const [only, ...others] = systems;
   // A missing or placeholder UUID does not rule out a match.
   const isPossible =
     uuid === undefined || only === undefined || !isIdentifyingUuid(uuidOfSystem(only)) || !isIdentifyingUuid(uuid);
-  const found = same ?? (others.length === 0 && isPossible ? only : undefined);
+  const found = others.length === 0 && isPossible ? only : undefined;
   if (found === undefined) throw systemAmbiguous({ by, uuid, uuids: systems.map(uuidOfSystem) });
   return found;
 }

@@ -1,23 +1,10 @@
-import type { FetchPinned, HttpResult, PinnedCall } from '../../../core/ports.ts';
-import type { PowerLogin } from '../machine-power.ts';
-import { loginRefused, powerRefused } from '../power-faults.ts';
+import type { HttpResult } from '../../../core/ports.ts';
+import { powerForbidden, powerRefused } from '../power-faults.ts';
+import type { SendRedfish } from './redfish-session.ts';
 
 export type RedfishObject = Readonly<Record<string, unknown>>;
 
-export interface RedfishTarget {
-  readonly address: string;
-  readonly port: number;
-  /** See `PinnedCall`. */
-  readonly certificate: string | undefined;
-  readonly login: PowerLogin;
-  /** Names the BMC in messages. */
-  readonly by: string;
-}
-
-/**
- * The three Redfish requests that are needed (DMTF DSP0266). They use basic authentication, which every service
- * supports.
- */
+/** The three Redfish requests that are needed (DMTF DSP0266). */
 export interface RedfishCalls {
   get(path: string, signal: AbortSignal): Promise<RedfishObject>;
   post(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
@@ -25,16 +12,10 @@ export interface RedfishCalls {
   patch(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
 }
 
-export function redfishCalls(target: RedfishTarget, askPinned: FetchPinned): RedfishCalls {
-  const { address, port, certificate, login, by } = target;
-  const authorization = `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`;
-  const send = async (call: Pick<PinnedCall, 'method' | 'headers' | 'body'>, path: string, signal: AbortSignal) => {
-    const url = `https://${address}:${port}${path}`;
-    const headers = { authorization, accept: 'application/json', ...call.headers };
-    const answer = await askPinned({ ...call, url, headers, certificate }, signal);
-    if (answer.status === 401 || answer.status === 403) throw loginRefused({ by });
-    return answer;
-  };
+export function redfishCalls(send: SendRedfish, by: string): RedfishCalls {
+  // 403 means that the login was accepted, and that a role or a licence forbids the request.
+  const failure = (what: string, answer: HttpResult) =>
+    (answer.status === 403 ? powerForbidden : powerRefused)({ by, what, why: reasonIn(answer) });
   const write = async (method: 'POST' | 'PATCH', path: string, body: object, more: Headers, signal: AbortSignal) => {
     const headers = { 'content-type': 'application/json', 'odata-version': '4.0', ...more };
     return send({ method, headers, body: JSON.stringify(body) }, path, signal);
@@ -42,24 +23,23 @@ export function redfishCalls(target: RedfishTarget, askPinned: FetchPinned): Red
   const read = async (path: string, signal: AbortSignal) => {
     const answer = await send({ method: 'GET' }, path, signal);
     const content = answer.status === 200 ? objectIn(answer.text) : undefined;
-    if (content === undefined) throw powerRefused({ by, what: `return ${path}`, why: reasonIn(answer) });
+    if (content === undefined) throw failure(`return ${path}`, answer);
     return { content, etag: answer.headers['etag'] ?? content['@odata.etag'] };
   };
   return {
     get: async (path, signal) => (await read(path, signal)).content,
     async post(path, body, what, signal) {
       const answer = await write('POST', path, body, {}, signal);
-      if (!isSuccess(answer)) throw powerRefused({ by, what, why: reasonIn(answer) });
+      if (!isSuccess(answer)) throw failure(what, answer);
     },
     async patch(path, body, what, signal) {
       const { etag } = await read(path, signal);
-      let answer: HttpResult | undefined;
-      for (const match of ifMatchHeaders(etag)) {
-        answer = await write('PATCH', path, body, match, signal);
+      const attempts = ifMatchHeaders(etag);
+      for (const match of attempts) {
+        const answer = await write('PATCH', path, body, match, signal);
         if (isSuccess(answer)) return;
-        if (answer.status !== 412 && answer.status !== 428) break;
+        if ((answer.status !== 412 && answer.status !== 428) || match === attempts.at(-1)) throw failure(what, answer);
       }
-      throw powerRefused({ by, what, why: answer === undefined ? 'no response' : reasonIn(answer) });
     },
   };
 }
@@ -68,10 +48,13 @@ type Headers = Readonly<Record<string, string>>;
 
 /**
  * The If-Match headers to try. AMI's service, on Lenovo, Gigabyte and ASRock boards, rejects a change without one
- * (stmcginnis/gofish#171). Others accept the ETag only without the W/ prefix that they send it with.
+ * (stmcginnis/gofish#171). Others accept the ETag only without the W/ prefix that they send it with, or reject every
+ * ETag, or send an empty one.
  */
-const ifMatchHeaders = (etag: unknown): readonly Headers[] =>
-  typeof etag !== 'string' ? [{}] : [...new Set([etag, etag.replace(/^W\//, '')])].map((tag) => ({ 'if-match': tag }));
+function ifMatchHeaders(etag: unknown): readonly Headers[] {
+  const tags = typeof etag === 'string' && etag !== '' ? new Set([etag, etag.replace(/^W\//, '')]) : [];
+  return [...[...tags].map((tag) => ({ 'if-match': tag })), {}];
+}
 
 const isSuccess = ({ status }: HttpResult) => status >= 200 && status < 300;
 

@@ -3,7 +3,8 @@ import type { MachinePower, PowerState } from '../machine-power.ts';
 import { powerUnsupported } from '../power-faults.ts';
 import { overrideBoot } from './boot-override.ts';
 import { findSystem, type RedfishSystem } from './find-system.ts';
-import { type RedfishCalls, type RedfishTarget, redfishCalls } from './redfish-calls.ts';
+import { type RedfishCalls, redfishCalls } from './redfish-calls.ts';
+import { connectRedfish, type RedfishTarget } from './redfish-session.ts';
 
 export interface RedfishOptions extends RedfishTarget {
   /** The machine's UUID, if known. */
@@ -16,38 +17,51 @@ export interface RedfishOptions extends RedfishTarget {
  */
 export function redfishPower(options: RedfishOptions, askPinned: FetchPinned): MachinePower {
   const { by } = options;
-  const calls = redfishCalls(options, askPinned);
-  const system = (signal: AbortSignal) => findSystem(calls, options, signal);
-  const reset = async (resetTypes: readonly string[], what: string, signal: AbortSignal) => {
-    const { content } = await system(signal);
-    const action = actionOf(content);
-    const allowed = await allowedResets(action, calls, signal);
-    const type = resetTypes.find((requested) => allowed?.includes(requested) ?? true);
-    if (action.target === undefined || type === undefined) throw powerUnsupported({ by, what });
-    await calls.post(action.target, { ResetType: type }, what, signal);
-  };
+  const connected = connectRedfish(options, askPinned);
+  const onSystem = <Result>(
+    signal: AbortSignal,
+    use: (system: RedfishSystem, calls: RedfishCalls) => Promise<Result>,
+  ) =>
+    connected(async (send) => {
+      const calls = redfishCalls(send, by);
+      return use(await findSystem(calls, options, signal), calls);
+    });
+  /** `choose` picks the reset type, given a test for the types that the BMC lists as allowed. */
+  const reset = (
+    choose: (isListed: (type: string) => boolean) => string | undefined,
+    what: string,
+    signal: AbortSignal,
+  ) =>
+    onSystem(signal, async ({ content }, calls) => {
+      const action = actionOf(content);
+      const allowed = await allowedResets(action, calls, signal);
+      const type = choose((requested) => allowed?.includes(requested) ?? true);
+      if (action.target === undefined || type === undefined) throw powerUnsupported({ by, what });
+      await calls.post(action.target, { ResetType: type }, what, signal);
+    });
   return {
     by,
-    async status(signal) {
-      const { content } = await system(signal);
-      const state = states.get(String(content['PowerState']));
-      if (state === undefined) throw powerUnsupported({ by, what: 'report the power state' });
-      return state;
-    },
-    on: (signal) => reset(['On', 'ForceOn'], 'power on the machine', signal),
+    status: (signal) =>
+      onSystem(signal, async ({ content }) => {
+        const state = states.get(String(content['PowerState']));
+        if (state === undefined) throw powerUnsupported({ by, what: 'report the power state' });
+        return state;
+      }),
+    on: (signal) => reset((isListed) => ['On', 'ForceOn'].find(isListed), 'power on the machine', signal),
     off: (how, signal) =>
       how === 'gently'
-        ? reset(['GracefulShutdown', 'ForceOff'], 'shut down the machine', signal)
-        : reset(['ForceOff'], 'power off the machine', signal),
-    async identify(isOn, signal) {
-      const { path, content } = await system(signal);
-      const requested =
-        'LocationIndicatorActive' in content
-          ? { LocationIndicatorActive: isOn }
-          : { IndicatorLED: isOn ? 'Blinking' : 'Off' };
-      await calls.patch(path, requested, 'set the identify LED', signal);
-    },
-    bootFromNetworkOnce: async (signal) => overrideBoot(calls, await system(signal), by, signal),
+        ? // Sent even when it is not listed: some Supermicro firmware garbles the list, and ForceOff is no substitute.
+          reset(() => 'GracefulShutdown', 'shut down the machine', signal)
+        : reset((isListed) => ['ForceOff'].find(isListed), 'power off the machine', signal),
+    identify: (isOn, signal) =>
+      onSystem(signal, ({ path, content }, calls) => {
+        const requested =
+          'LocationIndicatorActive' in content
+            ? { LocationIndicatorActive: isOn }
+            : { IndicatorLED: isOn ? 'Blinking' : 'Off' };
+        return calls.patch(path, requested, 'set the identify LED', signal);
+      }),
+    bootFromNetworkOnce: (signal) => onSystem(signal, (system, calls) => overrideBoot(calls, system, by, signal)),
   };
 }
 

@@ -71,7 +71,11 @@ describe('a third-party BMC', () => {
     const wrong = redfishPower({ ...place, login: { user: 'operator', password: 'x' }, uuid: uuids[0] }, askPinned);
     await expect(wrong.on(signal)).rejects.toMatchObject({ code: 'pxe/power-login-refused' });
     await power.bootFromNetworkOnce(signal);
-    expect(await run([powerOnStep({ ...common, entry, power, fromNetwork: true })])).toEqual(['switch-on/cp-1']);
+    expect(
+      await run([
+        powerOnStep({ ...common, entry, power, fromNetwork: { emit: (event) => expect.fail(JSON.stringify(event)) } }),
+      ]),
+    ).toEqual(['switch-on/cp-1']);
     expect([await power.status(signal), await other.status(signal)]).toEqual(['on', 'off']);
     await run([powerOffStep({ ...common, name: 'cp-1', power, how: 'hard' })]);
     expect(await power.status(signal)).toBe('off');
