@@ -13,7 +13,18 @@ export interface Source extends Disposable {
   readonly checker: Checker;
 }
 
-const productFolders = /^(agent|bin|cluster|core|installer|node-agent|pxe|rack|talos|ui)\//;
+export const productFolders = [
+  'agent',
+  'bin',
+  'cluster',
+  'core',
+  'installer',
+  'node-agent',
+  'pxe',
+  'rack',
+  'talos',
+  'ui',
+];
 const notProduct = /\.(test|fixture)\.tsx?$|\/(testing|gen)\//;
 
 /** Parses the product code of the checkout at `root`, without its tests. */
@@ -24,7 +35,8 @@ export function openSource(root: string): Source {
   if (project === undefined) throw new Error(`cannot open ${config}`);
   const modules = project.rootFiles.flatMap((file) => {
     const path = relative(root, file);
-    const parsed = productFolders.test(path) && !notProduct.test(path) && project.program.getSourceFile(file);
+    const isProduct = productFolders.includes(path.replace(/\/.*/, '')) && !notProduct.test(path);
+    const parsed = isProduct && project.program.getSourceFile(file);
     return parsed ? [{ path, nodes: descendantsOf(parsed) }] : [];
   });
   return { modules, checker: project.checker, [Symbol.dispose]: () => api.close() };

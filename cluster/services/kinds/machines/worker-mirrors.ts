@@ -1,7 +1,7 @@
 import type { ImageMirror } from '../../../catalog/image-mirrors.ts';
 
 /**
- * The files that point containerd on a tenant worker at the rack's mirrors (containerd, docs/hosts.md). The Cluster API
+ * The files that point containerd on a tenant worker at the rack's mirrors (containerd's hosts.toml format). The Cluster API
  * images are configured to read this folder (image-builder, config.toml).
  */
 export const mirrorFiles = (mirrors: readonly ImageMirror[]) =>

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest';
+import { openSource } from '../compatibility/open-source.ts';
+import { readFaultDefinitions } from './read-fault-definitions.ts';
+import { renderFaultReference } from './render-fault-reference.ts';
+
+it('docs/faults.md matches the fault definitions', async () => {
+  using source = openSource(process.cwd());
+  const faults = source.modules.flatMap(readFaultDefinitions);
+  const isComplete = ({ kind, exitCode, title, remedy }: (typeof faults)[number]) =>
+    /^(operator|environment|bug)$/.test(kind) && /^\d+$/.test(exitCode) && title !== '' && remedy !== '';
+  expect(faults.filter((fault) => !isComplete(fault))).toEqual([]);
+  await expect(renderFaultReference(faults)).toMatchFileSnapshot('../../docs/faults.md');
+}, 120_000);
