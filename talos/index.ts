@@ -26,6 +26,7 @@ export {
   type TalosService,
   type TalosVersion,
 } from './client/talos-client.ts';
+export { TalosPool } from './client/talos-pool.ts';
 export { type BuiltInComponents, builtInComponents } from './config/documents/built-in-components.ts';
 export { canReportConnectivity } from './config/documents/connectivity-probe.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';

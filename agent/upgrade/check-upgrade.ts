@@ -22,7 +22,7 @@ import { type FindMachine, machineFinder } from '../../rack/machines/matching/fi
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
-import { readBootEntries } from '../../talos/index.ts';
+import { readBootEntries, TalosPool } from '../../talos/index.ts';
 import { apiAvailabilityGates } from '../disruption/gates/api-availability-gate.ts';
 import { strictDisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
 import { type ShutdownGateDeps, type ShutdownState, shutdownGates } from '../disruption/gates/shutdown-gates.ts';
@@ -55,10 +55,11 @@ export async function checkUpgrade(
   const machines = spec.machines.filter(({ name }) => !memory.hasCluster() || memory.installOf(name).isBegun);
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
-  const look = readTalos(secrets);
+  const pool = new TalosPool();
+  const look = readTalos(secrets, { pool });
   const find = machineFinder({ spec, rack: () => rack, look });
   const cache = new ReadCache(ports.clock);
-  const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files) }));
+  const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files), pool }));
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
   const [timeout, finished] = [new AbortController(), new AbortController()];
   void ports.clock.sleep(scaleTimeout(checkTimeout), finished.signal).then(() => timeout.abort());
@@ -78,6 +79,7 @@ export async function checkUpgrade(
   } finally {
     finished.abort();
     look.close();
+    pool.close();
   }
 }
 

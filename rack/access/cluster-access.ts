@@ -1,11 +1,12 @@
-import { connectKube, type KubeClient } from '../../cluster/index.ts';
+import type { KubeClient } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { connectTalos, type TalosClient } from '../../talos/index.ts';
+import { type TalosClient, TalosPool } from '../../talos/index.ts';
 import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
 import { type EtcdCluster, queryEtcdCluster } from './etcd-cluster.ts';
+import { KubeClients } from './kube-clients.ts';
 
 /** Connects to the cluster with the kubeconfig that an earlier step wrote. */
 export type UseKube = <T>(use: (kube: KubeClient) => Promise<T>) => Promise<T>;
@@ -42,33 +43,32 @@ export const noKeys = defineFault<{ path: string }>('installer/no-keys', {
   remedy: () => 'Run the same command again: its first step generates them.',
 });
 
+/** Connections are reused between calls, and close by themselves when they are idle. */
 export function clusterAccess({
   spec,
   secrets,
   accessFiles,
   files,
+  pool = new TalosPool(),
 }: {
   readonly spec: RackSpec;
   readonly secrets: ClusterSecrets;
   readonly accessFiles: AccessFiles;
   readonly files: Pick<Files, 'readText'>;
+  readonly pool?: TalosPool;
 }): ClusterAccess {
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');
   const talos: ClusterAccess['talos'] = async (entry, use) => {
     const keys = await secrets.keys();
     if (keys === undefined) throw noKeys({ path: secrets.path });
-    const client = connectTalos({ address: entry.address, keys });
+    const client = pool.connect({ address: entry.address, keys });
     return use(client).finally(() => client.close());
   };
+  const kubeClients = new KubeClients();
   const withKube = async <T>(at: string | undefined, use: (kube: KubeClient) => Promise<T>): Promise<T> => {
     const text = await files.readText(accessFiles.kubeconfig);
     if (text === undefined) throw noKubeconfig({ path: accessFiles.kubeconfig });
-    const client = connectKube(text, at);
-    try {
-      return await use(client);
-    } finally {
-      await client.close();
-    }
+    return use(kubeClients.get(text, at));
   };
   return {
     talos,

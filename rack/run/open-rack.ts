@@ -19,6 +19,7 @@ import type {
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { AssetCache, type CachePorts, type MachinePower, type PowerLogin } from '../../pxe/index.ts';
+import { TalosPool } from '../../talos/index.ts';
 import { type AccessFiles, accessFilesOf } from '../access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../access/cluster-access.ts';
 import { type ClusterLock, clusterLock } from '../access/cluster-lock.ts';
@@ -167,11 +168,12 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const inventory = await openInventory(inventoryPath(stateDirectory), files);
   const scanOf = (addresses: readonly string[]) => subnetScan(addresses, { clock, knock: probeTalosApi });
   const nearby = addressesNearby(spec.network.subnet);
+  const pool = new TalosPool();
   const watch = watchRack({
     spec,
     clock,
     emit,
-    read: readTalos(secrets),
+    read: readTalos(secrets, { pool }),
     remember: (machine) => inventory.note(machine),
     forget: (machine) => inventory.forget(machine),
     isOpenToAll: options.discoverFor !== undefined,
@@ -182,7 +184,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   for (const fact of inventory.facts) watch.observe(fact);
   const accessFiles = accessFilesOf(spec, directory);
   const glance = new ReadCache(clock);
-  const cluster = glance.cluster(clusterAccess({ spec, secrets, accessFiles, files: glance.files(files) }));
+  const cluster = glance.cluster(clusterAccess({ spec, secrets, accessFiles, files: glance.files(files), pool }));
   const orders = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
   const { name = 'unknown host', processes } = ports.host;
@@ -232,6 +234,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     async close() {
       const kept = inventory.flush().catch(() => undefined);
       await Promise.all([kept, claim.release(), orders.close(), consoles.close()]);
+      pool.close();
     },
   };
 }

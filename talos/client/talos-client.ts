@@ -1,3 +1,4 @@
+import type { GrpcChannel } from '../wire/grpc-channel.ts';
 import { openChannel, type TalosTarget } from '../wire/open-channel.ts';
 import { type ConfigCalls, configCalls } from './calls/config-calls.ts';
 import { type CosiCalls, cosiCalls } from './calls/cosi-calls.ts';
@@ -9,6 +10,7 @@ import { type LifecycleCalls, lifecycleCalls } from './calls/lifecycle-calls.ts'
 import { type PowerCalls, powerCalls } from './calls/power-calls.ts';
 import { type StatusCalls, statusCalls } from './calls/status-calls.ts';
 import { type StorageCalls, storageCalls } from './calls/storage-calls.ts';
+import { SpecCache } from './resources/spec-cache.ts';
 
 export type { ApplyMode, ApplyResult } from './calls/config-calls.ts';
 export type { EtcdAlarm, EtcdMember, EtcdStatus } from './calls/etcd-calls.ts';
@@ -36,10 +38,17 @@ export interface TalosClient
 
 /** Creates a Talos API client. It connects on the first call. */
 export function connectTalos(target: TalosTarget): TalosClient {
-  const channel = openChannel(target);
+  return clientOver(openChannel(target), { isMaintenance: target.keys === undefined, specs: new SpecCache() });
+}
+
+/** Creates a client that owns `channel`. */
+export function clientOver(
+  channel: GrpcChannel,
+  { isMaintenance, specs }: { readonly isMaintenance: boolean; readonly specs: SpecCache },
+): TalosClient {
   return {
-    ...configCalls(channel, { isMaintenance: target.keys === undefined }),
-    ...cosiCalls(channel),
+    ...configCalls(channel, { isMaintenance }),
+    ...cosiCalls(channel, specs),
     ...etcdCalls(channel),
     ...eventCalls(channel),
     ...fileCalls(channel),

@@ -106,6 +106,15 @@ describe('openTalosReader', () => {
     servers = [];
   });
 
+  it('detects and pins maintenance mode on a machine that was expected to be configured', async () => {
+    const osCa = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
+    const target = { ...(await serve({})), keys: await createAdminKeys({ osCa }, ports) };
+    const reader = await openTalosReader(target, { isLikelyConfigured: true });
+    const { mode, fingerprint } = await reader.read(undefined, {});
+    reader.close();
+    expect([mode, typeof fingerprint]).toEqual(['maintenance', 'string']);
+  });
+
   it('reads a machine in maintenance mode without credentials', async () => {
     expect(await observeTalos(await serve({}))).toEqual({
       fingerprint: expect.stringMatching(/^[A-Za-z0-9+/]{43}=$/) as string,

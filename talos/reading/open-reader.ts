@@ -1,8 +1,10 @@
 import { Fault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
+import { seconds } from '../../core/values/millis.ts';
 import { resourceKinds } from '../client/resources/resource-kinds.ts';
 import { listPresent } from '../client/resources/typed-resources.ts';
 import { connectTalos, type TalosClient } from '../client/talos-client.ts';
+import type { TalosPool } from '../client/talos-pool.ts';
 import { hostAndPort, type TalosTarget } from '../wire/open-channel.ts';
 import { probeCertificate } from '../wire/probe-certificate.ts';
 import { probeTalosMode } from '../wire/probe-talos-mode.ts';
@@ -20,25 +22,40 @@ export interface TalosReader {
   close(): void;
 }
 
+export interface ReaderOptions {
+  readonly signal?: AbortSignal;
+  /** Shares the connection to a configured machine with other clients. */
+  readonly pool?: TalosPool | undefined;
+  /** Tries the credentials before probing the mode, which saves a handshake if they are accepted. */
+  readonly isLikelyConfigured?: boolean;
+}
+
 /**
- * Detects the machine's mode and connects accordingly. Credentials are used only if the machine requires a client
- * certificate, so the same call works before and after the install. Facts that a Talos version lacks are omitted.
+ * Detects the machine's mode and connects accordingly, so the same call works before and after the install. Facts that
+ * a Talos version lacks are omitted.
  *
  * This call and each read can throw `talos/unreachable` and similar faults while the machine boots,
  * `talos/configured-by-others` if a certificate is required and there are no credentials, and
  * `talos/foreign-certificate` if the machine belongs to another cluster.
  */
-export async function openTalosReader(target: TalosTarget, options: { signal?: AbortSignal }): Promise<TalosReader> {
+export async function openTalosReader(
+  target: TalosTarget,
+  { pool, isLikelyConfigured = false, ...options }: ReaderOptions,
+): Promise<TalosReader> {
   const { keys, ...where } = target;
-  const mode = await probeTalosMode(where, options);
+  const connect = pool?.connect ?? connectTalos;
+  const member = isLikelyConfigured && keys !== undefined ? await ifAccepted(connect(target), options) : undefined;
+  const mode = member === undefined ? await probeTalosMode(where, options) : 'configured';
   if (mode === 'configured' && keys === undefined) throw talosConfiguredByOthers({ at: hostAndPort(where) });
   // A machine in maintenance mode cannot be authenticated, but pinning ties all reads to the certificate it presented.
   const presented = mode === 'maintenance' ? await probeCertificate(where, options) : undefined;
-  const client = connectTalos({
-    ...where,
-    ...(presented === undefined ? {} : { pinned: presented.pem }),
-    ...(mode === 'configured' && keys !== undefined ? { keys } : {}),
-  });
+  const client =
+    member ??
+    connect({
+      ...where,
+      ...(presented === undefined ? {} : { pinned: presented.pem }),
+      ...(mode === 'configured' && keys !== undefined ? { keys } : {}),
+    });
   const identity = presented === undefined ? {} : { fingerprint: presented.fingerprint };
   let isFresh = true;
   /** Probes the certificate again: a connection outlives it, and another machine may have taken over the address. */
@@ -72,6 +89,18 @@ export async function openTalosReader(target: TalosTarget, options: { signal?: A
     },
     close: () => client.close(),
   };
+}
+
+/** Returns the client if the machine accepts its credentials. Any failure is left to the mode probe to explain. */
+async function ifAccepted(client: TalosClient, options: { signal?: AbortSignal }): Promise<TalosClient | undefined> {
+  try {
+    await client.version({ ...options, deadline: seconds(2) });
+    return client;
+  } catch (thrown) {
+    client.close();
+    if (!(thrown instanceof Fault)) throw thrown;
+    return undefined;
+  }
 }
 
 async function readMeta(client: TalosClient, options: { signal?: AbortSignal }): Promise<{ holdsMeta?: true }> {

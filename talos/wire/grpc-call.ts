@@ -1,6 +1,6 @@
 import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
-import { Metadata, type ServiceError } from '@grpc/grpc-js';
+import { Metadata, type ServiceError, status } from '@grpc/grpc-js';
 import { Fault } from '../../core/fault.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
@@ -14,6 +14,24 @@ import { retryActionOf } from './retry-rules.ts';
 import { talosCancelled } from './talos-faults.ts';
 
 const livenessTimeout = seconds(10);
+
+/** Statuses that may come from the connection rather than from the machine's answer. */
+const connectionStatuses: ReadonlySet<status> = new Set([
+  status.CANCELLED,
+  status.DEADLINE_EXCEEDED,
+  status.INTERNAL,
+  status.UNAUTHENTICATED,
+  status.UNAVAILABLE,
+]);
+
+/** Calls that take the machine down, and its connection with it. */
+const disruptiveCalls: ReadonlySet<DescMethod> = new Set([
+  MachineService.method.reboot,
+  MachineService.method.shutdown,
+  MachineService.method.reset,
+  MachineService.method.rollback,
+  MachineService.method.upgrade,
+]);
 
 type Unary<Input extends DescMessage, Output extends DescMessage> = DescMethod & {
   methodKind: 'unary';
@@ -34,6 +52,7 @@ export function callUnary<Input extends DescMessage, Output extends DescMessage>
   options: CallOptions = {},
 ): Promise<MessageShape<Output>> {
   const { path, requestSerialize, responseDeserialize } = grpcMethod(method);
+  if (disruptiveCalls.has(method)) channel.retire();
   const end = new CallDeadline(options, 'answer', channel);
   return withFailover(channel, end, contextOf(channel, method, options), ({ client }) => {
     const answer = Promise.withResolvers<MessageShape<Output>>();
@@ -193,6 +212,7 @@ export function onFailure(
     bytesReadBefore,
   }: { channel: GrpcChannel; line: GrpcEndpoint; end: CallDeadline; bytesReadBefore: number },
 ): 'next' | 'stop' {
+  if (isServiceError(thrown) && connectionStatuses.has(thrown.code)) channel.retire();
   const isLost = isServiceError(thrown) && wasNeverSent(thrown);
   if (isLost || end.ended === 'deadline') channel.failOverFrom(line);
   if (end.ended === 'deadline' && end.isConclusive) {

@@ -17,6 +17,13 @@ export interface EndpointConnection {
   destroySocket(): void;
 }
 
+/** A channel's share of a pooled connection. */
+export interface ConnectionLease {
+  release(): void;
+  /** Keeps the connection from being handed out again. */
+  retire(): void;
+}
+
 /** A channel to one machine, either direct or through control planes that proxy the calls. */
 export class GrpcChannel {
   /** The machine's name in faults. */
@@ -27,6 +34,7 @@ export class GrpcChannel {
   readonly timer: Pick<SharedTimer, 'schedule'>;
   readonly #closing = new AbortController();
   readonly #lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
+  readonly #lease: ConnectionLease | undefined;
   #current = 0;
 
   constructor(way: {
@@ -34,7 +42,9 @@ export class GrpcChannel {
     node?: string;
     lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
     timer?: Pick<SharedTimer, 'schedule'>;
+    lease?: ConnectionLease;
   }) {
+    this.#lease = way.lease;
     this.timer = way.timer ?? new SharedTimer();
     this.at = way.at;
     this.node = way.node;
@@ -60,9 +70,17 @@ export class GrpcChannel {
     return this.#closing.signal;
   }
 
+  /** Makes later clients of a pool open a new connection. */
+  retire(): void {
+    this.#lease?.retire();
+  }
+
   /** Also cancels calls in progress. */
   close(): void {
-    this.#closing.abort();
-    for (const { client } of this.#lines) client.close();
+    if (this.closing.aborted) return;
+    // Any reason avoids the cost of the default one, an exception with a stack trace.
+    this.#closing.abort('closed');
+    if (this.#lease === undefined) for (const { client } of this.#lines) client.close();
+    else this.#lease.release();
   }
 }

@@ -69,7 +69,8 @@ export function openChannel(target: TalosTarget): GrpcChannel {
   return new GrpcChannel({ at: target.address, node: target.address, lines });
 }
 
-function openEndpoint(place: HostPort, target: TalosTarget): GrpcEndpoint {
+/** Creates a client for the endpoint at `place`, with the credentials of `target`. */
+export function openEndpoint(place: HostPort, target: TalosTarget): GrpcEndpoint {
   const at = hostAndPort(place);
   const scheme = isIPv4(place.address) ? 'ipv4' : isIPv6(place.address) ? 'ipv6' : 'dns';
   const connection = new KeepAliveCredentials(tlsCredentials(place, target));

@@ -96,6 +96,8 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
     try {
       return await work(await opening(), signal === undefined ? late : AbortSignal.any([signal, late]));
     } catch (thrown) {
+      // The idle connections lead to the same server, which may be gone.
+      for (const socket of Object.values(pool.freeSockets).flat()) socket?.destroy();
       if (signal?.aborted === true) throw unreachableFault(context, 'the request was cancelled');
       throw unreachableFault(context, late.aborted ? `timed out after ${deadline / 1000} s` : rootCauseMessage(thrown));
     }

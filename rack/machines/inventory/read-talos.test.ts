@@ -11,21 +11,26 @@ const gone = () => Promise.reject(talosUnreachable({ at: address, call: 'List', 
 function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[]) {
   const told: string[] = [];
   let opened = 0;
-  const read = readTalos({ keys: async () => undefined }, async () => {
-    const number = opened++;
-    const answer = answers[number] ?? 'refused';
-    if (answer === 'refused') return gone();
-    told.push(`opened ${number}`);
-    let readings = 0;
-    return {
-      read: async (before) => {
-        readings += 1;
-        if (answer === 'never' || (answer === 'once' && readings > 1)) return gone();
-        return { address, bootMark: String(number), version: before?.bootMark ?? 'none' } as TalosObservation;
+  const read = readTalos(
+    { keys: async () => undefined },
+    {
+      open: async () => {
+        const number = opened++;
+        const answer = answers[number] ?? 'refused';
+        if (answer === 'refused') return gone();
+        told.push(`opened ${number}`);
+        let readings = 0;
+        return {
+          read: async (before) => {
+            readings += 1;
+            if (answer === 'never' || (answer === 'once' && readings > 1)) return gone();
+            return { address, bootMark: String(number), version: before?.bootMark ?? 'none' } as TalosObservation;
+          },
+          close: () => told.push(`closed ${number}`),
+        };
       },
-      close: () => told.push(`closed ${number}`),
-    };
-  });
+    },
+  );
   return { read, told };
 }
 

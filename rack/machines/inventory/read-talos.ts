@@ -1,7 +1,13 @@
 import { Fault } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { seconds } from '../../../core/values/millis.ts';
-import { openTalosReader, probeTalosMode, type TalosKeys, type TalosReader } from '../../../talos/index.ts';
+import {
+  openTalosReader,
+  probeTalosMode,
+  type TalosKeys,
+  type TalosPool,
+  type TalosReader,
+} from '../../../talos/index.ts';
 
 /** Inspects the machine at an address. */
 export interface ReadTalos {
@@ -18,8 +24,13 @@ const maxConnections = 128;
  * are read once per boot. Connections are reused, because three TLS handshakes cost more than the read itself. If one
  * fails, the machine may have changed mode, so it reconnects immediately.
  */
-export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, open = openTalosReader): ReadTalos {
+export function readTalos(
+  secrets: { keys(): Promise<TalosKeys | undefined> },
+  { pool, open = openTalosReader }: { readonly pool?: TalosPool; readonly open?: typeof openTalosReader } = {},
+): ReadTalos {
   const last = new Map<string, TalosObservation>();
+  /** Addresses that were unreachable or in maintenance mode when last read. */
+  const notConfigured = new Set<string>();
   const connections = new Map<string, TalosReader>();
 
   const drop = (address: string, reading: TalosReader) => {
@@ -39,9 +50,15 @@ export function readTalos(secrets: { keys(): Promise<TalosKeys | undefined> }, o
   };
   const connectAndRead = async (address: string, signal: AbortSignal): Promise<TalosObservation> => {
     const keys = await secrets.keys();
-    const reading = await open({ address, ...(keys === undefined ? {} : { keys }) }, { signal });
+    const isLikelyConfigured = !notConfigured.has(address);
+    notConfigured.add(address);
+    const reading = await open(
+      { address, ...(keys === undefined ? {} : { keys }) },
+      { signal, pool, isLikelyConfigured },
+    );
     try {
       const observation = await reading.read(last.get(address), { signal });
+      if (observation.mode === 'configured') notConfigured.delete(address);
       const isSettled = observation.mode === 'configured' && observation.stage === 'running';
       if (connections.has(address) || (isSettled && connections.size >= maxConnections)) reading.close();
       else connections.set(address, reading);

@@ -55,6 +55,8 @@ export function configCalls(channel: GrpcChannel, { isMaintenance }: { isMainten
         const reason = 'in maintenance mode, TRY would install Talos and then discard the config';
         throw talosRefused({ at, call: 'ApplyConfiguration', reason });
       }
+      // An established connection would hide that a new firewall rule or CA locks us out.
+      if (!dryRun) channel.retire();
       const redact = redactorFor(config);
       const { messages } = await callUnary(
         channel,

@@ -8,7 +8,7 @@ import { callServerStream, openServerStream } from '../../wire/grpc-stream.ts';
 import { type CosiEvent, decodeWatch } from '../resources/cosi-event.ts';
 import { type CosiResource, decodeResource, type ResourceKind } from '../resources/cosi-resource.ts';
 import { type FollowEvent, followResources } from '../resources/follow-resources.ts';
-import { SpecCache } from '../resources/spec-cache.ts';
+import type { SpecCache } from '../resources/spec-cache.ts';
 import { throttleParsing } from '../resources/throttle-parsing.ts';
 
 /** Reads the machine's COSI resources. The role os:reader can read all that are not sensitive. */
@@ -33,10 +33,9 @@ export interface CosiCalls {
   ): AsyncGenerator<FollowEvent, void, undefined>;
 }
 
-export function cosiCalls(channel: GrpcChannel): CosiCalls {
+export function cosiCalls(channel: GrpcChannel, specs: SpecCache): CosiCalls {
   const { at } = channel;
   const state = State.method;
-  const specs = new SpecCache();
   const calls: CosiCalls = {
     async cosiGet({ namespace, type, id }, options) {
       try {
