@@ -3,10 +3,10 @@ import { ensureMachine } from '../../rack/machines/matching/ensure-machine.ts';
 import type { RackPorts } from '../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../rack/run/run-on-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
+import { uncordonOnExit } from '../disruption/uncordon-on-exit.ts';
 import { rollOutConfig } from './config/roll-out-config.ts';
 import { type KubernetesOptions, upgradeKubernetes } from './kubernetes/upgrade-kubernetes.ts';
 import { upgradeTalos } from './talos/upgrade-talos.ts';
-import { uncordonOnExit } from './uncordon-on-exit.ts';
 import type { UpgradeOptions } from './upgrade-options.ts';
 import { orderParts, type UpgradePart } from './upgrade-parts.ts';
 

@@ -16,7 +16,10 @@ export async function runDryRun(
   const blockedMachines = new Set(
     view.machines.filter(({ blockedBy }) => blockedBy !== undefined).map(({ name }) => name),
   );
-  const fatal = faults.filter(({ step: { machine } }) => machine === undefined || !blockedMachines.has(machine));
+  const relevant = faults.filter(({ step: { machine } }) => machine === undefined || !blockedMachines.has(machine));
+  // A cordon checks ahead for the steps after it, and so repeats their faults.
+  const byCause = Map.groupBy(relevant, ({ step, fault }) => `${step.machine ?? step.id} ${fault.message}`);
+  const fatal = [...byCause.values()].flatMap((alike) => alike.slice(0, 1));
   for (const { step, fault } of fatal)
     options.emit({ type: 'step.failed', step: step.id, title: step.title, fault: viewOf(fault) });
   if (fatal.length > 0) return { kind: 'failed', faults: fatal.map(({ fault }) => fault) };

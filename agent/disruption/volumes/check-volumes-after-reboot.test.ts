@@ -19,7 +19,7 @@ linstor.volumes.make('orders', 'data', ['n2', 'n3']);
 linstor.volumes.withoutDisk.set('orders n3', 'detached');
 const entry = spec.machines[0]!;
 const kube = <T>(use: (client: KubeClient) => T) => use(client);
-const deps = { spec, clock, cluster: { kube }, claim: { step: { id: 'claim' } } };
+const deps = { spec, clock, cluster: { kube }, claim: { step: { id: 'claim' }, gate: { id: 'cluster-claim' } } };
 const watch = { rack: () => ({ machines: new Map() }) };
 const rack = {
   ...deps,

@@ -1,25 +1,12 @@
-import { internalAddresses } from '../../../cluster/index.ts';
-import { defineFault } from '../../../core/fault.ts';
 import { done, type Step, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { findNode } from '../../disruption/find-node.ts';
 
 interface NodeSpec {
   readonly unschedulable?: boolean;
 }
-
-const nodeNameMismatch = defineFault<{ name: string; node: string; address: string }>(
-  'installer/node-of-another-name',
-  {
-    kind: 'operator',
-    exitCode: 3,
-    title: ({ name, node, address }) =>
-      `${name} is registered in Kubernetes as node ${node}, which has its address ${address}`,
-    state: () => 'Nothing was changed.',
-    remedy: ({ node }) => `Rename the machine to ${node} in the rack file, then run the same command with that name.`,
-  },
-);
 
 /**
  * Step that cordons the node. If no Node has this name, verifies that the machine is not registered under another one.
@@ -33,13 +20,8 @@ export function cordonNode({ name, address }: MachineSpec, kube: UseKube): Step 
     timeout: minutes(2),
     check: (_past, signal) =>
       kube(async (client) => {
-        const node = await client.get('v1', 'Node', name, undefined, signal);
-        if (node === undefined) {
-          const nodes = await client.list('v1', 'Node', undefined, signal);
-          const other = nodes.find((one) => internalAddresses(one).includes(address));
-          if (other !== undefined) throw nodeNameMismatch({ name, node: other.metadata.name, address });
-          return done;
-        }
+        const node = await findNode(client, { name, address }, signal);
+        if (node === undefined) return done;
         return (node['spec'] as NodeSpec | undefined)?.unschedulable === true ? done : todo('is schedulable');
       }),
     apply: (_found, signal) =>

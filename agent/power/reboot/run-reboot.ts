@@ -9,15 +9,16 @@ import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import { forgetSteps } from '../../../rack/memory/forget-steps.ts';
 import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
-import { runProposal } from '../../../rack/run/operate.ts';
+import { type Proposal, runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { readStage } from '../../../talos/index.ts';
 import { uncordonNode } from '../../disruption/cordon.ts';
-import { cordonAndDrain } from '../../disruption/cordon-and-drain.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
 import { notEtcdMemberGate } from '../../disruption/gates/not-etcd-member-gate.ts';
 import { shutdownGates } from '../../disruption/gates/shutdown-gates.ts';
+import { takeNodeDown } from '../../disruption/take-node-down.ts';
+import { withUncordon } from '../../disruption/uncordon-on-exit.ts';
 import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
 import { waitHealthy } from '../../disruption/wait-healthy.ts';
 import { backupStep } from '../../etcd/backup/backup-step.ts';
@@ -49,13 +50,13 @@ export function rebootPlan(
   { wipesEtcdData = false }: { readonly wipesEtcdData?: boolean } = {},
   policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
 ): Plan {
-  const { cluster, claim, watch, options } = rack;
+  const { cluster, claim, watch, options, journal } = rack;
   const { spec } = options.rackFile;
   const { name } = entry;
   const { controlPlanes, backup } = memberDeps(rack);
   const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
   const find = machineFinder({ spec, ...watch });
-  const deps = { spec, cluster, claim, askEtcd, find, clock: rack.ports.clock };
+  const deps = { spec, cluster, claim, askEtcd, find, journal, clock: rack.ports.clock };
   const queryRemainingMembers = async (signal: AbortSignal) =>
     (await isMemberLeaderless(cluster, entry, signal))
       ? queryEtcdClusterWithout(name, controlPlanes, cluster.talos, signal)
@@ -68,11 +69,11 @@ export function rebootPlan(
     ),
     ...(wipesEtcdData ? [notEtcdMemberGate(name, askEtcd)] : []),
   ];
+  const reboot = rebootMachine({ entry, find, talos: cluster.talos, gates, wipesEtcdData });
   return inSequence([
     claim.step,
     backupStep({ ...backup, after: [] }),
-    ...cordonAndDrain(entry, deps, []),
-    rebootMachine({ entry, find, talos: cluster.talos, gates, wipesEtcdData }),
+    ...takeNodeDown(entry, deps, { after: [], steps: [reboot] }),
     waitForVotingMember(name, { after: [], ask: askEtcd }),
     waitHealthy(entry, deps, { after: [] }),
     { ...uncordonNode(name, cluster.kube, []), id: rebootedStepId(name) },
@@ -99,7 +100,7 @@ export const runReboot = (
     const losing = wipesEtcdData
       ? { names: [name], does: 'wipes the etcd data (and, if that is on EPHEMERAL, local pod data) on' }
       : undefined;
-    return runProposal(rack, {
+    const proposal: Proposal<'flags' | 'prompt'> = {
       ...(await proposeSteps(rack, plan, {
         machines: [entry],
         approval,
@@ -111,7 +112,8 @@ export const runReboot = (
           await forgetSteps(journal, [rebootStepId(name), rebootedStepId(name)], `reboot approved by ${by}`);
         return plan;
       },
-    });
+    };
+    return withUncordon(rack, () => runProposal(rack, proposal));
   });
 
 /**

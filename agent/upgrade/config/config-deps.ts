@@ -9,7 +9,8 @@ import { connectTalos, type TalosClient, type TalosSecrets } from '../../../talo
 import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-deps.ts';
 
 /** The clients, secrets and clock that config steps use. The operator's flags are in `ConfigPolicy`. */
-export interface ConfigDeps extends Pick<UpgradeDeps, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup'> {
+export interface ConfigDeps
+  extends Pick<UpgradeDeps, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup' | 'journal'> {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly random: Random;
   /** Whether applying the config to a machine was started and its outcome is unknown. */
@@ -37,6 +38,7 @@ export async function configDeps(rack: OpenRack): Promise<ConfigDeps> {
     find,
     askEtcd,
     backup,
+    journal,
     recordConfig,
     clock,
     isBegun: (name) => journal.pastOf(settingsStepId(name)).uncertain,

@@ -1,10 +1,10 @@
 import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { uncordonNode } from '../../disruption/cordon.ts';
-import { cordonAndDrain } from '../../disruption/cordon-and-drain.ts';
 import { apiAvailabilityGates } from '../../disruption/gates/api-availability-gate.ts';
 import { shutdownGates } from '../../disruption/gates/shutdown-gates.ts';
 import { nodesReadyGate } from '../../disruption/gates/workloads/nodes-ready-gate.ts';
+import { takeNodeDown } from '../../disruption/take-node-down.ts';
 import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
 import { waitHealthy } from '../../disruption/wait-healthy.ts';
 import { backupStep } from '../../etcd/backup/backup-step.ts';
@@ -64,13 +64,11 @@ function stepsOf(
     return [apply, settle(apply)];
   }
   const gates = [...validation, ...shutdownGates(entry, deps, policy), ...apiAvailabilityGates(entry, deps)];
-  const drained = needsReboot(differences) ? cordonAndDrain(entry, deps, after) : [];
-  const apply = applyMachineConfig(entry, deps, { after: drained.length === 0 ? after : idOfLast(drained), gates });
+  const apply = applyMachineConfig(entry, deps, { after, gates });
   const back = settle(apply);
   const uncordon = uncordonNode(name, kube, [back.id]);
   return [
-    ...drained,
-    apply,
+    ...(needsReboot(differences) ? takeNodeDown(entry, deps, { after, steps: [apply] }) : [apply]),
     back,
     uncordon,
     ...checkVolumesAfterReboot(name, { spec: deps.spec, kube }, [uncordon.id]),

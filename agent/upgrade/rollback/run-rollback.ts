@@ -1,7 +1,6 @@
-import { nodeReadiness } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
-import { done, type Plan, type Step } from '../../../core/plan/step.ts';
+import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
@@ -15,17 +14,17 @@ import { runProposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import { readBootEntries } from '../../../talos/index.ts';
-import { cordonNode, uncordonNode } from '../../disruption/cordon.ts';
-import { drainNode } from '../../disruption/drain/drain-node.ts';
+import { uncordonNode } from '../../disruption/cordon.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
 import { drbdGate } from '../../disruption/gates/drbd-gate.ts';
 import { nodesReadyGate } from '../../disruption/gates/workloads/nodes-ready-gate.ts';
+import { takeNodeDown } from '../../disruption/take-node-down.ts';
+import { uncordonOnExit } from '../../disruption/uncordon-on-exit.ts';
 import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
 import { waitHealthy } from '../../disruption/wait-healthy.ts';
 import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
 import { inspectMachines } from '../talos/inspect-machines.ts';
-import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-deps.ts';
-import { uncordonOnExit } from '../uncordon-on-exit.ts';
+import { upgradeDeps } from '../talos/upgrade-deps.ts';
 import { proposeBootMenu } from './propose-boot-menu.ts';
 import { remainingQuorumGate } from './remaining-quorum-gate.ts';
 import { rollBackTalos } from './roll-back-talos.ts';
@@ -112,11 +111,6 @@ function rollbackPlan(
     return [settle, uncordon, ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id])];
   };
   if (isBack) return returnToService([]);
-  const before: Step[] = [];
-  if (isKubeReachable) {
-    const cordon = cordonNode(name, kube, [claim.step.id]);
-    before.push(claim.step, cordon, drainIfReady(drainNode(name, kube, [cordon.id]), name, deps));
-  }
   const inKubernetes = isKubeReachable
     ? [drbdGate({ name, kube, clock, offlineBecause: policy.offlineBecause }), nodesReadyGate([name], kube), claim.gate]
     : [];
@@ -124,10 +118,16 @@ function rollbackPlan(
     entry,
     talos,
     find,
-    after: before.slice(-1).map(({ id }) => id),
+    after: [],
     gates: [...inKubernetes, ...etcdGates(rack, entry, policy)],
   });
-  return [...before, back, ...returnToService([back.id])];
+  const down = isKubeReachable
+    ? [
+        claim.step,
+        ...takeNodeDown(entry, deps, { after: [claim.step.id], steps: [back], gates: [], mayBeNotReady: true }),
+      ]
+    : [back];
+  return [...down, ...returnToService([back.id])];
 }
 
 /**
@@ -143,15 +143,6 @@ async function defaultsToPreviousVersion(
   const before = journal.pastOf(upgradeStepId(entry.name)).memory?.['entry'];
   return !isUnderWay && next !== undefined && next.toLowerCase() === before?.toLowerCase();
 }
-
-/** Skips the drain of a NotReady node, whose pods would never terminate. */
-const drainIfReady = (drain: Step, name: string, { cluster }: Pick<UpgradeDeps, 'cluster'>): Step => ({
-  ...drain,
-  check: async (past, signal) => {
-    const node = await cluster.kube((client) => client.get('v1', 'Node', name, undefined, signal));
-    return node === undefined || nodeReadiness(node).kind !== 'ready' ? done : drain.check(past, signal);
-  },
-});
 
 /** Describes the version and default boot entry that the machine reports. */
 async function describeNow(

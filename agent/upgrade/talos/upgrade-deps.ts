@@ -1,3 +1,4 @@
+import type { Journal } from '../../../core/journal/journal.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
@@ -15,6 +16,7 @@ import type { UpgradeMachineOptions } from './steps/upgrade-machine.ts';
 /** The clients, clock and journal queries that upgrade steps use. The operator's flags are in `UpgradePolicy`. */
 export interface UpgradeDeps extends HealthDeps {
   readonly claim: Pick<ClusterLock, 'step' | 'gate'>;
+  readonly journal: Pick<Journal, 'pastOf' | 'entries' | 'append'>;
   readonly target: UpgradeTarget;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly backup: Omit<BackupStepOptions, 'after'>;
@@ -34,6 +36,7 @@ export function upgradeDeps(rack: OpenRack): UpgradeDeps {
     spec,
     cluster,
     claim,
+    journal,
     target: upgradeTarget(spec),
     find: machineFinder({ spec, ...watch }),
     askEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),

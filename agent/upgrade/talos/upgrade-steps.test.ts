@@ -32,7 +32,7 @@ function stepsFor(see: () => Partial<TalosObservation>, more: object = {}) {
   const steps = upgradeStepsFor(entry, deps, defaultPolicy(), { after: [], beside: [entry.name] });
   const step = (kind: string) => steps.find(({ id }) => id === `${kind}/${entry.name}`)!;
   const ask = (kind: string, gate: string) =>
-    evaluateGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], undefined, signal);
+    evaluateGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], {}, signal);
   return { clock, frozen: failures, step, ask };
 }
 

@@ -6,11 +6,12 @@ import { fixKnownIssues } from '../../../installer/steps/fix-known-issues.ts';
 import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
 import { runsTarget } from '../../../rack/machines/upgrade-target.ts';
 import { readBootEntries } from '../../../talos/index.ts';
-import { cordonStepId, uncordonNode } from '../../disruption/cordon.ts';
-import { cordonAndDrain } from '../../disruption/cordon-and-drain.ts';
+import { uncordonNode } from '../../disruption/cordon.ts';
 import { apiAvailabilityGates } from '../../disruption/gates/api-availability-gate.ts';
 import { bootEntryGate } from '../../disruption/gates/boot-entry-gate.ts';
 import { shutdownGates } from '../../disruption/gates/shutdown-gates.ts';
+import { drainGates } from '../../disruption/gates/workloads/drain-gates.ts';
+import { takeNodeDown } from '../../disruption/take-node-down.ts';
 import { markUpgradeStarted } from '../../disruption/upgrade-started-annotation.ts';
 import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
 import { waitHealthy } from '../../disruption/wait-healthy.ts';
@@ -42,10 +43,6 @@ export function upgradeStepsFor(
     ...step,
     check: async (past, signal) => (runsTarget(await find(entry, signal), target) ? done : step.check(past, signal)),
   });
-  const drained = cordonAndDrain(entry, deps, after, beside)
-    .map((step) => (step.id === cordonStepId(name) ? withGate(machineHealthyGate(entry, deps), step) : step))
-    .map(unlessUpgraded);
-  const afterDrain = drained.slice(-1).map(({ id }) => id);
   const upgrade = upgradeMachine({
     entry,
     target,
@@ -56,21 +53,18 @@ export function upgradeStepsFor(
     hasGoneBack,
     gates,
     lastGates,
-    after: afterDrain,
+    after: [],
     markBegun: (observation, signal) => kube((client) => markUpgradeStarted(client, name, observation, signal)),
   });
+  const cordonGates = [machineHealthyGate(entry, deps), ...drainGates(beside, kube)];
+  const down = takeNodeDown(entry, deps, { after, gates: cordonGates, steps: [upgrade] }).map((step) =>
+    step.id === upgrade.id ? step : unlessUpgraded(step),
+  );
   const findUpgraded = findOnNewVersion({ entry, target, find, clock, recordFailure }, deps.isBegun);
   const adapt = adaptConfig(entry, deps, { find: findUpgraded, after: [upgrade.id] });
   const settle = waitHealthy(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [adapt.id] });
   const uncordon = withGate(nextBootGate(entry, deps), uncordonNode(name, kube, [settle.id], { isRepaired: true }));
-  return [
-    ...drained,
-    upgrade,
-    adapt,
-    settle,
-    uncordon,
-    ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id]),
-  ];
+  return [...down, adapt, settle, uncordon, ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id])];
 }
 
 const withGate = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...(step.gates ?? [])] });
