@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import type { RequestListener } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -52,12 +53,11 @@ async function faultOf(asked: Promise<unknown>): Promise<Fault> {
 }
 
 /** Answers every request with HTML, like a proxy that requires a login. */
-async function loginPage() {
+const loginPage = () => customServer((_, response) => response.end('<html>Please log in'));
+
+async function customServer(listener: RequestListener) {
   const { crt: cert, key } = credentials.server;
-  const server = createSecureServer({ cert, key }, (_, response) => response.end('<html>Please log in')).listen(
-    0,
-    '127.0.0.1',
-  );
+  const server = createSecureServer({ cert, key }, listener).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   return { port, close: () => server.close().closeAllConnections() };
@@ -261,5 +261,67 @@ describe('a connection', () => {
     const fault = await faultOf(connectKube('users: [{name: a, user: {client-key-data: c2VjcmV0, : ]}').readyz());
     expect(JSON.stringify(fault, Object.getOwnPropertyNames(fault))).not.toContain('c2VjcmV0');
     expect(fault.cause).toBeUndefined();
+  });
+});
+
+describe('large and busy clusters', () => {
+  /** Runs `use` against a server that gives these responses in turn. Returns the result and the requested URLs. */
+  async function against(responses: RequestListener[], use: (kube: KubeClient) => Promise<unknown>) {
+    const urls: (string | undefined)[] = [];
+    const served = await customServer((request, response) => {
+      urls.push(request.url);
+      responses.shift()?.(request, response);
+    });
+    const kube = connectKube(await credentials.kubeconfig(served.port));
+    const result = await use(kube).catch((fault: unknown) => (fault as Fault).code);
+    await kube.close();
+    served.close();
+    return { result, urls };
+  }
+  const page =
+    (name: string, token = ''): RequestListener =>
+    (_, response) =>
+      response.end(JSON.stringify({ metadata: { continue: token }, items: [{ metadata: { name } }] }));
+  const refuse =
+    (code: number, retryAfter?: string): RequestListener =>
+    (_, response) =>
+      response.writeHead(code, retryAfter === undefined ? {} : { 'Retry-After': retryAfter }).end('{}');
+  const podNames = async (kube: KubeClient) => (await kube.podsOn('n')).map(({ metadata }) => metadata.name);
+
+  it('follows the continue token, and repeats the selector', async () => {
+    const first = '/api/v1/pods?fieldSelector=spec.nodeName%3Dn&limit=500';
+    expect(await against([page('a', 'x+y'), page('b')], podNames)).toEqual({
+      result: ['a', 'b'],
+      urls: [first, `${first}&continue=x%2By`],
+    });
+  });
+
+  it('lists every object of a kind that has more than one page', async () => {
+    const names = Array.from({ length: 501 }, (_, at) => `paged-${at}`);
+    for (const name of names) await client.apply(configMap(name, {}, 'kube-system'));
+    const listed = (await client.list('v1', 'ConfigMap', 'kube-system')).map(({ metadata }) => metadata.name);
+    expect(listed.filter((name) => name.startsWith('paged-')).toSorted()).toEqual(names.toSorted());
+  });
+
+  it('returns no partial list when the continue token has expired', async () => {
+    expect((await against([page('a', 'x'), refuse(410)], podNames)).result).toBe('kube/unavailable');
+  });
+
+  it('repeats a request after the time in Retry-After', async () => {
+    expect((await against([refuse(429, '1'), page('a')], podNames)).result).toEqual(['a']);
+  });
+
+  it.each<[string, RequestListener, (kube: KubeClient) => Promise<unknown>]>([
+    ['without Retry-After', refuse(429), podNames],
+    ['if the wait exceeds the deadline', refuse(429, '60'), podNames],
+    ['for an eviction, which the drain retries', refuse(429, '1'), (kube) => kube.evict('a', 'default')],
+  ])('does not repeat a request %s', async (_, refusal, use) => {
+    expect((await against([refusal, page('a')], use)).result).toBe('kube/unavailable');
+  });
+
+  it('repeats a read on a new connection if the kept one was reset', async () => {
+    const reset: RequestListener = ({ socket }) => socket.destroy();
+    const twice = async (kube: KubeClient) => [await podNames(kube), await podNames(kube)];
+    expect((await against([page('a'), reset, page('b')], twice)).result).toEqual([['a'], ['b']]);
   });
 });

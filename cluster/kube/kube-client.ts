@@ -1,6 +1,7 @@
 import { Fault } from '../../core/fault.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { dig, digList, type KubeObject, nameOf } from './kube-object.ts';
+import { listPages } from './list-pages.ts';
 import { pathOf, type Resource, rootOf, unknownResource } from './resource-path.ts';
 import { parseServiceResponse, proxyTo, type ServicePath } from './service-proxy.ts';
 import type { PodCommand } from './wire/exec-in-pod.ts';
@@ -14,7 +15,8 @@ export const isAppliedByUs = (object: KubeObject): boolean =>
   digList(object, 'metadata', 'managedFields').some((one) => dig(one, 'manager') === fieldManager);
 
 /**
- * A client for one cluster. Requests time out after 10 s. Transient faults: `kube/unreachable`, `kube/unavailable`,
+ * A client for one cluster. Requests, and each page of a list, time out after 10 s.
+ * Transient faults: `kube/unreachable`, `kube/unavailable`,
  * `kube/not-found`. Faults that need the operator: `kube/forbidden`, `kube/rejected`, `kube/conflict`.
  */
 export interface KubeClient {
@@ -182,21 +184,19 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
         const resource = await resourceOf(apiVersion, kind, signal);
         if (resource === undefined) return [];
         const path = pathOf(apiVersion, resource, namespace);
-        const body = await transport.sendForJson({ method: 'GET', path, what: `list ${kind}` }, signal);
-        return digList(body, 'items') as readonly KubeObject[];
+        return listPages(transport, { path, what: `list ${kind}` }, signal);
       });
       // Items in a list response have neither apiVersion nor kind.
       return (items ?? []).map((item) => ({ ...item, apiVersion, kind }));
     },
 
     async podsOn(node, signal) {
-      const path = `${pathOf('v1', pods)}?fieldSelector=${encodeURIComponent(`spec.nodeName=${node}`)}`;
-      const body = await transport.sendForJson({ method: 'GET', path, what: `list the pods on ${node}` }, signal);
-      return (digList(body, 'items') as readonly KubeObject[]).map((item) => ({
-        ...item,
-        apiVersion: 'v1',
-        kind: 'Pod',
-      }));
+      const request = {
+        path: pathOf('v1', pods),
+        fieldSelector: `spec.nodeName=${node}`,
+        what: `list the pods on ${node}`,
+      };
+      return (await listPages(transport, request, signal)).map((item) => ({ ...item, apiVersion: 'v1', kind: 'Pod' }));
     },
 
     async delete(apiVersion, kind, name, namespace, signal) {
@@ -223,6 +223,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
             contentType: 'application/json',
             body: JSON.stringify(eviction),
             what: `evict Pod ${namespace}/${pod}`,
+            isRetriedByCaller: true,
           },
           signal,
         );
@@ -248,7 +249,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
 
     async readyz(signal) {
       try {
-        await transport.send({ method: 'GET', path: '/readyz', what: 'get /readyz' }, signal);
+        await transport.send({ method: 'GET', path: '/readyz', what: 'get /readyz', isRetriedByCaller: true }, signal);
         return true;
       } catch (thrown) {
         if (thrown instanceof Fault && thrown.code === 'kube/unavailable') return false;
@@ -269,10 +270,9 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
       return digList(found, 'versions').map((one) => String(dig(one, 'groupVersion')));
     },
 
-    async listResource(apiVersion, resource, signal) {
-      const request = { method: 'GET', path: `${rootOf(apiVersion)}/${resource}`, what: `list ${resource}` } as const;
-      const found = await absentWhenNotFound(() => transport.sendForJson(request, signal));
-      return found === undefined ? undefined : (digList(found, 'items') as readonly KubeObject[]);
+    listResource(apiVersion, resource, signal) {
+      const request = { path: `${rootOf(apiVersion)}/${resource}`, what: `list ${resource}` };
+      return absentWhenNotFound(() => listPages(transport, request, signal));
     },
 
     close: () => transport.close(),

@@ -1,6 +1,7 @@
 import { parse } from 'yaml';
 import type { KubeObject } from '../../cluster/kube/kube-object.ts';
 import { discoveryAt } from './kube-discovery.ts';
+import { pageOf } from './kube-page.ts';
 import { mismatch, type Route, routeOf } from './kube-route.ts';
 import { proxyToService } from './kube-service-proxy.ts';
 import { evictPod } from './objects/kube-evict.ts';
@@ -101,12 +102,13 @@ function listOrWatch(store: KubeStore, { kind, namespace }: Route, query: URLSea
     };
     return { kind: 'watch', of: kind, options };
   }
+  const { items, next } = pageOf(store.list(kind, selection), query);
   return object({
     apiVersion: apiVersionOf(kind),
     kind: `${kind.kind}List`,
-    metadata: { resourceVersion: String(store.resourceVersion) },
+    metadata: { resourceVersion: String(store.resourceVersion), continue: next },
     // As in Kubernetes, list items omit apiVersion and kind.
-    items: store.list(kind, selection).map(({ apiVersion: _, kind: __, ...item }) => item),
+    items: items.map(({ apiVersion: _, kind: __, ...item }) => item),
   });
 }
 

@@ -12,7 +12,7 @@ export async function httpsRequest(
   url: string,
   options: Omit<RequestOptions, 'headers'> & { readonly headers: Readonly<Record<string, string>> },
   body: string | undefined,
-): Promise<{ readonly code: number; readonly body: string }> {
+): Promise<{ readonly code: number; readonly body: string; readonly retryAfter: string | undefined }> {
   const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };
   const headers = { ...options.headers, ...length, 'Accept-Encoding': 'gzip' };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -32,5 +32,5 @@ export async function httpsRequest(
   });
   const bytes = await buffer(response);
   const plain = response.headers['content-encoding'] === 'gzip' ? await promisify(gunzip)(bytes) : bytes;
-  return { code: response.statusCode ?? 0, body: plain.toString() };
+  return { code: response.statusCode ?? 0, body: plain.toString(), retryAfter: response.headers['retry-after'] };
 }

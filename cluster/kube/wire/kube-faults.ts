@@ -64,7 +64,8 @@ const responseFaults: readonly {
   },
   { fits: (code) => code === 401 || code === 403, fault: forbidden },
   { fits: (code) => code === 404, fault: notFound },
-  { fits: (code) => code === 409 || code === 429 || code >= 500, fault: unavailable },
+  // 410: the snapshot behind a paged list has expired.
+  { fits: (code) => code === 409 || code === 410 || code === 429 || code >= 500, fault: unavailable },
   { fits: () => true, fault: rejected },
 ];
 

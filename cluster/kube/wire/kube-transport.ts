@@ -1,4 +1,5 @@
 import { Agent } from 'node:https';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { defineFault } from '../../../core/fault.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
@@ -6,6 +7,7 @@ import { execInPod, type PodCommand } from './exec-in-pod.ts';
 import { httpsRequest } from './https-request.ts';
 import { faultFromResponse, type RequestContext, unreachableFault } from './kube-faults.ts';
 import type { Exec, KubeConfig } from './kube-library.ts';
+import { retryAfter } from './retry-after.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'PATCH' | 'POST' | 'PUT' | 'DELETE';
@@ -17,18 +19,25 @@ export interface KubeRequest {
   readonly isSecret?: boolean;
   /** Defaults to 10 s. */
   readonly deadline?: Millis;
+  /** A refusal is an answer that the caller polls for, so Retry-After is ignored. */
+  readonly isRetriedByCaller?: true;
 }
 
 export interface KubeReply {
   readonly code: number;
   readonly body: string;
+  /** The Retry-After header. */
+  readonly retryAfter?: string | undefined;
 }
 
 /** An authenticated connection to an API server. Every request has a deadline. */
 export interface KubeTransport {
   /** Returns the response whatever its status code. Throws only if there is no response. */
   exchange(request: KubeRequest, signal?: AbortSignal): Promise<KubeReply>;
-  /** Returns the body of a 2xx response. Anything else throws a fault from kube-faults.ts. */
+  /**
+   * Returns the body of a 2xx response. Follows Retry-After, for waits that add up to the deadline at most. Anything
+   * else throws a fault from kube-faults.ts.
+   */
   send(request: KubeRequest, signal?: AbortSignal): Promise<string>;
   /**
    * Returns the parsed body of a 2xx response. A non-JSON body is not from the API server and counts as unreachable.
@@ -111,9 +120,15 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
         execInPod(exec, command, ended),
       ),
     async send(request, signal) {
-      const { code, body } = await transport.exchange(request, signal);
-      if (isSuccess(code)) return body;
-      throw faultFromResponse(await contextOf(request), code, parseStatus(body));
+      for (let left: number = scaleTimeout(request.deadline ?? defaultDeadline); ; ) {
+        const reply = await transport.exchange(request, signal);
+        if (isSuccess(reply.code)) return reply.body;
+        const wait = retryAfter(request, reply) ?? Infinity;
+        left -= wait;
+        if (left < 0) throw faultFromResponse(await contextOf(request), reply.code, parseStatus(reply.body));
+        // After an abort, the next exchange reports the cancellation.
+        await sleep(wait, undefined, { signal }).catch(() => undefined);
+      }
     },
     async sendForJson(request, signal) {
       const body = await transport.send(request, signal);
