@@ -73,6 +73,8 @@ export type Event =
   | ({ type: 'status.changed'; isOver: boolean } & StatusLine)
   /** The newest etcd backup that the agent found. */
   | { type: 'backup.found'; path: string; takenAt: string }
+  /** Repeated while the steps of a large plan are checked and their gates evaluated. */
+  | { type: 'plan.progress'; done: number; total: number }
   | { type: 'plan.proposed'; plan: PlanView }
   /** A warning about the plan. It does not block the run. */
   | { type: 'plan.doubted'; reason: string }

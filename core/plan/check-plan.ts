@@ -1,5 +1,6 @@
 import { type Fault, faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
+import { allWithProgress, type OnProgress } from '../progress.ts';
 import { evaluateGates } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
@@ -11,10 +12,15 @@ export interface PlanCheck {
 }
 
 /** A dry run: checks every step and evaluates the gates of those that would be applied. Changes nothing. */
-export async function checkPlan(plan: Plan, journal: Journal, signal: AbortSignal): Promise<PlanCheck> {
+export async function checkPlan(
+  plan: Plan,
+  journal: Journal,
+  signal: AbortSignal,
+  onProgress?: OnProgress,
+): Promise<PlanCheck> {
   const open: string[] = [];
   const faults: { step: Step; fault: Fault }[] = [];
-  await Promise.all(
+  await allWithProgress(
     plan.map(async (step) => {
       try {
         const verdict = await step.check(journal.pastOf(step.id), signal);
@@ -28,6 +34,7 @@ export async function checkPlan(plan: Plan, journal: Journal, signal: AbortSigna
         if (fault.kind !== 'environment') faults.push({ step, fault });
       }
     }),
+    onProgress,
   );
   return { open, faults };
 }

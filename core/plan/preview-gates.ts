@@ -1,5 +1,6 @@
 import { faultFrom } from '../fault.ts';
 import type { Journal } from '../journal/journal.ts';
+import { allWithProgress, type OnProgress } from '../progress.ts';
 import { evaluateGates, type Gate, type GateVerdict, wait } from './gate.ts';
 import type { Plan, Step } from './step.ts';
 
@@ -43,6 +44,7 @@ export async function previewGates(
   plan: Plan,
   journal: Pick<Journal, 'pastOf'>,
   signal: AbortSignal,
+  onProgress?: OnProgress,
 ): Promise<readonly GateResult[]> {
   const evaluateStep = async ({
     id,
@@ -60,7 +62,7 @@ export async function previewGates(
       gates.map(async (gate) => ({ gate, machine, answer: await evaluateGates([gate], verdict.found, signal) })),
     );
   };
-  return groupGateResults((await Promise.all(plan.map(evaluateStep))).flat());
+  return groupGateResults((await allWithProgress(plan.map(evaluateStep), onProgress)).flat());
 }
 
 const statusOrder = ['stop', 'wait', 'pass'] as const;

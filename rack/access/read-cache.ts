@@ -1,9 +1,10 @@
+import pLimit from 'p-limit';
 import { digText, type KubeClient } from '../../cluster/index.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
-import { limitConcurrency } from '../machines/limit-concurrency.ts';
 import type { InspectAddress } from '../machines/matching/find-machine.ts';
+import { queryLimit } from '../machines/query-each.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 
 /** Cache lifetime for Service responses. Callers that poll must see changes: LINSTOR is polled every five seconds. */
@@ -63,11 +64,11 @@ export class ReadCache {
 
   /** Wraps the cluster clients with the cache. */
   cluster(access: ClusterAccess): ClusterAccess {
-    const inTurn = limitConcurrency();
+    const limit = pLimit(queryLimit);
     return {
       ...access,
       talos: (entry, use) =>
-        this.#answers === undefined ? access.talos(entry, use) : inTurn(() => access.talos(entry, use)),
+        this.#answers === undefined ? access.talos(entry, use) : limit(() => access.talos(entry, use)),
       etcdCluster: (entries, signal) =>
         this.#share(['etcd', entries.map(({ name }) => name)], () => access.etcdCluster(entries, signal)),
       kube: (use) => access.kube((client) => use(this.#answers === undefined ? client : this.#kube(client))),

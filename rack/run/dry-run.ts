@@ -3,15 +3,13 @@ import { checkPlan } from '../../core/plan/check-plan.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { OpenRack } from './open-rack.ts';
+import { previewPlan } from './preview-plan.ts';
 import type { RunOutcome } from './run-outcome.ts';
 
 /** A dry run: checks every step and its gates once, and changes nothing. It fails if a step would fail. */
-export async function runDryRun(
-  { journal, options, glance }: OpenRack,
-  view: PlanView,
-  plan: Plan,
-): Promise<RunOutcome> {
-  const { open, faults } = await glance.during(() => checkPlan(plan, journal, options.stop));
+export async function runDryRun(rack: OpenRack, view: PlanView, plan: Plan): Promise<RunOutcome> {
+  const { journal, options } = rack;
+  const { open, faults } = await previewPlan(rack, (onProgress) => checkPlan(plan, journal, options.stop, onProgress));
   // The checks already report blocked machines, and the rest of the plan is still valid.
   const blockedMachines = new Set(
     view.machines.filter(({ blockedBy }) => blockedBy !== undefined).map(({ name }) => name),

@@ -121,6 +121,8 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
     case 'plan.doubted':
     case 'machine.claimed':
       return { word: 'warning', lines: [event.reason], tone: 'loud' };
+    case 'plan.progress':
+      return { word: 'plan', lines: [`checked ${event.done} of ${event.total} steps`] };
     case 'plan.proposed':
       // An empty plan is reported by the run's outcome.
       if (event.plan.steps.length === 0) return undefined;

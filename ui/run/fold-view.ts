@@ -74,6 +74,7 @@ function foldRun(view: RunView, event: StampedEvent): RunView {
     case 'trouble.found':
     case 'status.changed':
     case 'backup.found':
+    case 'plan.progress':
     case 'plan.doubted':
     case 'machine.claimed':
       return view;

@@ -2,6 +2,7 @@ import { type Fault, faultFrom } from '../../../core/fault.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { emptyRack, observe } from '../../../core/machines/rack.ts';
 import type { Clock, Files, Random } from '../../../core/ports.ts';
+import type { OnProgress } from '../../../core/progress.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
@@ -9,10 +10,11 @@ import { inventoryPath } from '../../../rack/machines/inventory/inventory-path.t
 import { openInventory } from '../../../rack/machines/inventory/open-inventory.ts';
 import { readTalos } from '../../../rack/machines/inventory/read-talos.ts';
 import { type FindMachine, machineFinder } from '../../../rack/machines/matching/find-machine.ts';
+import { queryEach } from '../../../rack/machines/query-each.ts';
 import { type RackMemory, rackMemory } from '../../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../../rack/memory/secrets/cluster-secrets.ts';
 import { noSecrets } from '../../../rack/memory/secrets/secrets-faults.ts';
-import { connectTalos, type TalosClient, type TalosKeys, type TalosSecrets } from '../../../talos/index.ts';
+import { type TalosClient, TalosPool, type TalosSecrets } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { type MachineDifferences, requiredAction } from './difference.ts';
 import { dryRunConfig, readConfig } from './read-config.ts';
@@ -33,41 +35,50 @@ interface Ports {
 export async function checkDrift(
   { spec, secrets, stateDirectory }: { spec: RackSpec; secrets: ClusterSecrets; stateDirectory: string },
   ports: Ports,
+  onProgress?: OnProgress,
 ): Promise<readonly MachineDifferences[]> {
   const [bundle, keys] = [await secrets.read(), await secrets.keys()];
   if (bundle === undefined || keys === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
-  const look = readTalos(secrets);
+  const pool = new TalosPool();
+  const withClient: WithClient = (address, use) => {
+    const client = pool.connect({ address, keys });
+    return use(client).finally(() => client.close());
+  };
+  const look = readTalos(secrets, { pool });
   const find = machineFinder({ spec, rack: () => rack, look });
   const memory = rackMemory(journal);
   try {
-    // Read all machines in parallel before comparing: the comparison is CPU-bound and would make the reads time out.
-    const running = await Promise.all(
-      spec.machines.map((entry) => readOne(entry, { memory, find, keys }, ports.clock)),
+    return await queryEach(
+      spec.machines,
+      async (entry) => {
+        const running = await readOne(entry, { memory, find, withClient }, ports.clock);
+        return compareOne(entry, running, { spec, bundle, withClient, memory }, ports);
+      },
+      onProgress,
     );
-    const compared: MachineDifferences[] = [];
-    for (const [at, entry] of spec.machines.entries())
-      compared.push(await compareOne(entry, running[at], { spec, bundle, keys, memory }, ports));
-    return compared;
   } finally {
     look.close();
+    pool.close();
   }
 }
+
+type WithClient = <T>(address: string, use: (client: TalosClient) => Promise<T>) => Promise<T>;
 
 type Answer = RunningMachine | 'not installed' | Fault | undefined;
 
 async function readOne(
   entry: MachineSpec,
-  { memory, find, keys }: { memory: RackMemory; find: FindMachine; keys: TalosKeys },
+  { memory, find, withClient }: { memory: RackMemory; find: FindMachine; withClient: WithClient },
   clock: Pick<Clock, 'sleep'>,
 ): Promise<Answer> {
   if (memory.hasCluster() && !memory.installOf(entry.name).isBegun) return 'not installed';
   return withTimeout(readTimeout, clock, async (signal) => {
     const observation = await find(entry, signal);
     if (observation.mode === 'maintenance') return 'not installed';
-    const config = await withClient(observation.address, keys, (client) => readConfig(client, { signal }));
+    const config = await withClient(observation.address, (client) => readConfig(client, { signal }));
     return config === undefined ? undefined : { observation, config };
   });
 }
@@ -75,7 +86,12 @@ async function readOne(
 async function compareOne(
   entry: MachineSpec,
   answer: Answer,
-  { spec, bundle, keys, memory }: { spec: RackSpec; bundle: TalosSecrets; keys: TalosKeys; memory: RackMemory },
+  {
+    spec,
+    bundle,
+    withClient,
+    memory,
+  }: { spec: RackSpec; bundle: TalosSecrets; withClient: WithClient; memory: RackMemory },
   { clock, random }: Ports,
 ): Promise<MachineDifferences> {
   const { name } = entry;
@@ -95,14 +111,9 @@ async function compareOne(
       ...{ spec, random, secrets: bundle, sent: memory.sentConfig(name) },
     });
     const ask = (client: TalosClient) => dryRunConfig(config, differences, client, { signal });
-    return withClient(answer.observation.address, keys, ask);
+    return withClient(answer.observation.address, ask);
   });
   return 'code' in asked ? unknown(asked.message) : { name, takes: requiredAction(asked), differences: asked };
-}
-
-async function withClient<T>(address: string, keys: TalosKeys, use: (client: TalosClient) => Promise<T>): Promise<T> {
-  const client = connectTalos({ address, keys });
-  return use(client).finally(() => client.close());
 }
 
 /** Runs `work` with a timeout, and returns its result or its fault. */

@@ -1,9 +1,10 @@
+import pLimit from 'p-limit';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { blocked, done, type Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../../core/values/millis.ts';
-import { limitConcurrency } from '../../../rack/machines/limit-concurrency.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
+import { queryLimit } from '../../../rack/machines/query-each.ts';
 import { machinesToChange } from '../../../rack/run/machines-to-change.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
@@ -41,7 +42,7 @@ function inspectPlan(
   { machines, timeout }: { readonly machines: readonly MachineSpec[]; readonly timeout: Millis },
 ): Plan {
   const find = machineFinder({ spec: options.rackFile.spec, ...watch });
-  const inTurn = limitConcurrency();
+  const limit = pLimit(queryLimit);
   return machines.map((entry) => ({
     id: `answer/${entry.name}`,
     title: `Read the Talos version of ${entry.name}`,
@@ -49,7 +50,7 @@ function inspectPlan(
     after: [],
     timeout,
     async check(_past, signal) {
-      const observation = await inTurn(() => find(entry, signal));
+      const observation = await limit(() => find(entry, signal));
       if (observation.mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       seen.set(entry.name, observation);
       return done;

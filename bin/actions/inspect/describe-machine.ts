@@ -3,6 +3,7 @@ import { selectMachine } from '../../../rack/index.ts';
 import { renderDocument, describeMachine as renderMachine } from '../../../ui/index.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
+import { showProgress } from '../../session/printing/show-progress.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';
@@ -18,7 +19,10 @@ export const describeMachine = (
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const machine = selectMachine((await collectMachines(path, flags, world)).items, wanted);
+    const { items } = await showProgress(world, 'Reading machines', (onProgress) =>
+      collectMachines(path, flags, world, onProgress),
+    );
+    const machine = selectMachine(items, wanted);
     if (flags.output !== 'text') world.out.write(await renderDocument(machine, flags.output));
     else for (const line of renderMachine(machine, plainStyleOf(world))) world.out.write(`${line}\n`);
     return 0;

@@ -6,6 +6,7 @@ import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
+import { showProgress } from '../../session/printing/show-progress.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
@@ -22,7 +23,9 @@ export const diff = (rackPath: string, flags: DiffFlags, world: World): Promise<
     const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
     const { stateDirectory } = place;
-    const items = await checkDrift({ spec, stateDirectory, secrets: secretsAt(place, world) }, world);
+    const items = await showProgress(world, 'Comparing machines', (onProgress) =>
+      checkDrift({ spec, stateDirectory, secrets: secretsAt(place, world) }, world, onProgress),
+    );
     const differing = items.filter(({ takes }) => takes !== 'nothing');
     const { output } = flags;
     if (output === 'json' || output === 'yaml')

@@ -5,6 +5,7 @@ import { printable, renderDocument, renderMachineTable } from '../../../ui/index
 import type { ListOutput } from '../../session/parse-options.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
+import { showProgress } from '../../session/printing/show-progress.ts';
 import { watchList } from '../../session/printing/watch-list.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
@@ -17,11 +18,14 @@ export interface GetFlags extends CollectFlags {
 
 export const getMachines = (path: string | undefined, flags: GetFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    if (flags.watch)
-      await watchList(world, async () => render(await collectMachines(path, flags, world), flags, world));
-    else
-      for (const part of await render(await collectMachines(path, flags, world), flags, world))
-        world.out.write(`${part}\n`);
+    const poll = async () => {
+      const list = await showProgress(world, 'Reading machines', (onProgress) =>
+        collectMachines(path, flags, world, onProgress),
+      );
+      return render(list, flags, world);
+    };
+    if (flags.watch) await watchList(world, poll);
+    else for (const part of await poll()) world.out.write(`${part}\n`);
     return 0;
   });
 

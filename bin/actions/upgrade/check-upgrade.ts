@@ -6,6 +6,7 @@ import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
+import { showProgress } from '../../session/printing/show-progress.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
@@ -16,7 +17,7 @@ export interface CheckFlags {
 
 export const checkUpgradeNow = (rackPath: string, flags: CheckFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const results = await evaluateUpgradeGates(rackPath, flags, world);
+    const results = await showProgress(world, 'Evaluating gates', () => evaluateUpgradeGates(rackPath, flags, world));
     await printListing(listingOf(results), flags.output, world);
     return results.every(({ status }) => status === 'pass') ? 0 : 3;
   });

@@ -1,5 +1,6 @@
 import { Fault } from '../../../core/fault.ts';
 import type { MachineListReport } from '../../../core/machines/machine-report.ts';
+import type { OnProgress } from '../../../core/progress.ts';
 import {
   addressesToScan,
   controlStateOf,
@@ -25,6 +26,7 @@ export async function collectMachines(
   path: string | undefined,
   flags: CollectFlags,
   world: World,
+  onProgress?: OnProgress,
 ): Promise<MachineListReport> {
   const { clock, files, env } = world;
   const place = path === undefined ? undefined : await loadRack(path, flags, world);
@@ -41,6 +43,7 @@ export async function collectMachines(
         addresses: [...(flags.address ?? []), ...(place?.rackFile.spec.machines.map(({ address }) => address) ?? [])],
         scan: addresses.length === 0 || reader === undefined ? undefined : subnetScan(addresses, { clock, ...reader }),
         signal: leaving.pause,
+        onProgress,
       },
       { clock, read: reader?.read },
     );

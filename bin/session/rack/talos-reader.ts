@@ -1,12 +1,13 @@
 import { clusterSecrets, probeTalosApi, readTalos } from '../../../rack/index.ts';
+import type { TalosKeys } from '../../../talos/index.ts';
 import type { World } from '../world.ts';
 import type { LoadedRack } from './load-rack.ts';
 
 /** Creates a Talos reader that uses the rack's secrets, if any. This module is expensive to load. */
 export function talosReader(place: LoadedRack | undefined, world: World) {
-  const keys = async () => {
-    if (place === undefined) return undefined;
-    return clusterSecrets({ path: `${place.stateDirectory}/secrets.age`, ...place, ...world }).keys();
-  };
+  const secrets = place && clusterSecrets({ path: `${place.stateDirectory}/secrets.age`, ...place, ...world });
+  // Decrypting the secrets and issuing a certificate costs more than reading a machine, so all reads share one result.
+  let issued: Promise<TalosKeys | undefined> | undefined;
+  const keys = async () => (issued ??= secrets?.keys());
   return { read: readTalos({ keys }), knock: probeTalosApi };
 }

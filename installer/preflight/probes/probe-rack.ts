@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Rack } from '../../../core/machines/rack.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
@@ -30,15 +31,12 @@ const concurrency = 32;
 export async function probeRack(names: readonly string[], input: ProbeInput): Promise<Probes> {
   const machines = new Map<string, MachineProbes>();
   const roundTrips = new Map<string, number>();
-  const waiting = [...names];
-  const worker = async () => {
-    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
-      const probes = await probeMachine(name, input);
-      machines.set(name, probes);
-      if (probes.roundTrip !== undefined) roundTrips.set(name, probes.roundTrip);
-    }
-  };
-  const [rack] = await Promise.all([probeNetwork(input), ...Array.from({ length: concurrency }, worker)]);
+  const probing = pLimit(concurrency).map(names, async (name) => {
+    const probes = await probeMachine(name, input);
+    machines.set(name, probes);
+    if (probes.roundTrip !== undefined) roundTrips.set(name, probes.roundTrip);
+  });
+  const [rack] = await Promise.all([probeNetwork(input), probing]);
   return { rack: { ...rack, roundTrips }, machines };
 }
 

@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import type { Clock } from '../../../core/ports.ts';
 import { isHostOf, parseIpv4Subnet, renderIpv4 } from '../../../core/values/ipv4.ts';
 import { type Millis, millis } from '../../../core/values/millis.ts';
@@ -64,20 +65,17 @@ export function addressesNearby(subnet: string): readonly string[] {
 /** Scans these addresses with bounded rate and concurrency. An unreachable address is not an error. */
 export function subnetScan(addresses: readonly string[], { clock, knock }: ScanPorts): SubnetScan {
   return async (look, signal) => {
-    const waiting = [...addresses].reverse();
     let turn: Promise<void> = Promise.resolve();
-    const worker = async () => {
-      for (let address = waiting.pop(); address !== undefined && !signal.aborted; address = waiting.pop()) {
-        turn = turn.then(() => clock.sleep(probeInterval, signal));
-        await turn;
-        const answers = await knock(address, signal).then(
-          () => true,
-          () => false,
-        );
-        // `look` reports its own results and errors.
-        if (answers) await look(address).catch(() => undefined);
-      }
-    };
-    await Promise.all(Array.from({ length: inFlight }, worker));
+    await pLimit(inFlight).map(addresses, async (address) => {
+      if (signal.aborted) return;
+      turn = turn.then(() => clock.sleep(probeInterval, signal));
+      await turn;
+      const answers = await knock(address, signal).then(
+        () => true,
+        () => false,
+      );
+      // `look` reports its own results and errors.
+      if (answers) await look(address).catch(() => undefined);
+    });
   };
 }

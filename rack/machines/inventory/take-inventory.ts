@@ -2,6 +2,8 @@ import { Fault, faultFrom } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { emptyRack, latestFactTime, observe, type Rack } from '../../../core/machines/rack.ts';
 import type { Clock } from '../../../core/ports.ts';
+import type { OnProgress } from '../../../core/progress.ts';
+import { queryEach } from '../query-each.ts';
 import type { Inventory } from './open-inventory.ts';
 import type { SubnetScan } from './scan-subnets.ts';
 
@@ -11,6 +13,7 @@ export interface TakeOptions {
   readonly addresses: readonly string[];
   readonly scan?: SubnetScan | undefined;
   readonly signal: AbortSignal;
+  readonly onProgress?: OnProgress | undefined;
 }
 
 export interface TakePorts {
@@ -25,14 +28,12 @@ export interface Unidentified {
   readonly reason: string;
 }
 
-const inFlight = 64;
-
 /**
  * Inspects each known or given address once and updates the inventory. Changes no machine; an unreachable one is not an
  * error.
  */
 export async function takeInventory(
-  { inventory, addresses, scan, signal }: TakeOptions,
+  { inventory, addresses, scan, signal, onProgress }: TakeOptions,
   { clock, read }: TakePorts,
 ): Promise<{ readonly rack: Rack; readonly unidentified: readonly Unidentified[] }> {
   let rack: Rack = inventory.facts.reduce(observe, emptyRack);
@@ -40,7 +41,7 @@ export async function takeInventory(
   const unidentified = new Map<string, string>();
   const looked = new Set<string>();
   const look = async (address: string) => {
-    if (looked.has(address)) return;
+    if (looked.has(address) || signal.aborted) return;
     looked.add(address);
     try {
       const observation = await read(address, signal);
@@ -56,13 +57,7 @@ export async function takeInventory(
     }
   };
   const known = [...rack.machines.values()].flatMap(({ address }) => address ?? []);
-  const waiting = [...new Set([...known, ...addresses])].reverse();
-  const worker = async () => {
-    for (let address = waiting.pop(); address !== undefined && !signal.aborted; address = waiting.pop()) {
-      await look(address);
-    }
-  };
-  await Promise.all(Array.from({ length: inFlight }, worker));
+  await queryEach([...new Set([...known, ...addresses])], look, onProgress);
   await scan?.(look, signal);
   for (const machine of rack.machines.values()) if (machine.talos !== undefined) inventory.note(machine);
   return { rack, unidentified: [...unidentified].map(([address, reason]) => ({ address, reason })) };
