@@ -21,6 +21,8 @@ export interface Departure {
 export class ClusterFabric {
   readonly etcd: EtcdClusters;
   refusedBootstraps = 0;
+  /** Real milliseconds between the operator and the Talos API of every node, and back. */
+  roundTrip = 0;
   readonly departures: Departure[] = [];
   readonly #clock: Clock;
   readonly #startControllers: StartControllers;

@@ -29,6 +29,8 @@ export interface SimRack {
   };
   /** Stops or restarts all Kubernetes API servers, leaving etcd running. Resolves when the change has taken effect. */
   setKubernetes(state: 'up' | 'down'): Promise<void>;
+  /** Delays new connections to the Talos API by this round-trip time, in real milliseconds. */
+  setRoundTrip(millis: number): void;
   /** Raises the NOSPACE alarm on every etcd member. */
   fillEtcd(): void;
   statistics(): RackStatistics;
@@ -110,6 +112,9 @@ export async function startRack(
       };
     },
     setKubernetes: (state) => fabric.setKubernetes(state),
+    setRoundTrip(millis) {
+      fabric.roundTrip = millis;
+    },
     fillEtcd: () => fabric.fillEtcd(),
     statistics: () => ({
       machines: new Map(machines.map((machine) => [machine.scenario.name, machine.statistics])),

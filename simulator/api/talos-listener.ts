@@ -14,6 +14,7 @@ import type { NodeConfig } from '../config/node-config.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { isTalosAtLeast } from '../node/talos-release.ts';
 import type { Identity } from '../sim-pki.ts';
+import { delayedSocket } from './delayed-socket.ts';
 import { registerNodeApi } from './node-apis.ts';
 import { serveNode } from './serve-node.ts';
 import { imageHandlers } from './services/image-service.ts';
@@ -69,7 +70,8 @@ export async function listenTalos(
     sockets.add(socket);
     socket.on('error', () => undefined);
     socket.once('close', () => sockets.delete(socket));
-    injector.injectConnection(socket);
+    const { roundTrip } = node.host.fabric;
+    injector.injectConnection(roundTrip === 0 ? socket : delayedSocket(socket, roundTrip));
   });
   await new Promise<void>((resolve, reject) => {
     listener.once('error', reject);
