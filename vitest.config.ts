@@ -30,6 +30,7 @@ export default defineConfig({
       suite('kernel', ['test/kernel/**/*.test.ts'], 300_000, 600_000),
       // A peer is built in the hook that first needs it.
       suite('peers', ['test/peers/**/*.test.ts'], 60_000, 1_800_000),
+      suite('talos', ['test/talos/**/*.test.ts'], 3_600_000),
     ],
   },
 });

@@ -2,7 +2,7 @@ import { planRun, type RunPlan } from './runner/plan-run.ts';
 import { isolationWrapper, runTool } from './runner/run-tool.ts';
 import { type Outcome, runVitest } from './runner/run-vitest.ts';
 import { build, buildTestPrograms, type Check, staticChecks } from './runner/static-checks.ts';
-import { lanes, type Suite, suites, unitSuite } from './runner/suites.ts';
+import { acceptanceSuite, lanes, type Suite, suites, unitSuite } from './runner/suites.ts';
 import { recordDurations } from './runner/test-files.ts';
 
 /** `npm test [SUITE … | --ci | --all]`, as described in docs/testing.md. The last line counts passes and failures. */
@@ -53,7 +53,7 @@ async function runCheck(check: Check): Promise<Outcome> {
 }
 
 async function runLane(lane: Suite['lane']): Promise<void> {
-  for (const suite of suites.filter((one) => one.lane === lane)) {
+  for (const suite of [...suites, acceptanceSuite].filter((one) => one.lane === lane)) {
     const files = plan.files.filter((file) => file.suite === suite).map(({ path }) => path);
     if (files.length > 0) await runSuite(suite, files, lane === 'simulated' ? isolation : undefined);
   }

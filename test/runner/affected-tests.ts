@@ -19,7 +19,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
 ];
 
 /** Paths that only the static checks and the unit tests, which always run, can be affected by. */
-const coveredByUnitTests = /\.md$|^docs\/|^(?!test\/).*\.test\.tsx?$|^test\/(bench|runner|compatibility|docs)\//;
+const coveredByUnitTests = /\.md$|^docs\/|^(?!test\/).*\.test\.tsx?$|^test\/(bench|runner|compatibility|docs|talos)\//;
 
 export interface Affected {
   readonly files: ReadonlySet<string>;

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { readCommit } from './read-commit.ts';
 import { estimateSeconds, type Selection, selectTests, type TestFile } from './select-tests.ts';
-import { suites } from './suites.ts';
+import { acceptanceSuite, suites } from './suites.ts';
 import { listTestFiles } from './test-files.ts';
 
 /** For the two lanes. Setup, static checks and unit tests come first, and the rest of 30 minutes is for slower machines. */
@@ -30,7 +30,7 @@ export function planRun(args: readonly string[]): RunPlan {
     options: { all: flag, ci: flag, list: flag, record: flag, base: { type: 'string' }, seed: { type: 'string' } },
     allowPositionals: true,
   });
-  const known = ['ground', 'check', 'unit', 'install', ...suites.map(({ name }) => name)];
+  const known = ['ground', 'check', 'unit', 'install', ...suites.map(({ name }) => name), acceptanceSuite.name];
   const unknown = named.filter((name) => !known.includes(name));
   if (unknown.length > 0) throw new Error(`Unknown suite ${unknown.join(', ')}. The suites are ${known.join(', ')}.`);
   if ([values.all, values.ci, named.length > 0].filter(Boolean).length > 1)
@@ -49,7 +49,7 @@ export function planRun(args: readonly string[]): RunPlan {
   }
   if (values.all) return { ...always, files: all, summary: [renderEstimate(all)] };
   const names = named.length > 0 ? named : ['ground', 'unit', 'install'];
-  const files = all.filter(
+  const files = [...all, ...listTestFiles([acceptanceSuite])].filter(
     ({ suite, path }) => names.includes(suite.name) || (names.includes('install') && path === everydayFile),
   );
   return {

@@ -100,6 +100,11 @@ describe('planRun', () => {
     expect(planRun(['kernel'])).toMatchObject({ checks: [], hasUnit: false, files: [{ suite: { name: 'kernel' } }] });
   });
 
+  it('plans the acceptance suite only when it is named', () => {
+    expect(planRun(['talos']).files).toMatchObject([{ suite: { name: 'talos' } }]);
+    expect(planRun(['--all']).files.map(({ suite }) => suite.name)).not.toContain('talos');
+  });
+
   it.each([[['simm']], [['--all', '--ci']], [['--cii']]])('refuses %j', (args) => {
     expect(() => planRun(args)).toThrow(/suite|option/);
   });

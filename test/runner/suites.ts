@@ -28,6 +28,26 @@ export const unitSuite: Suite = {
   needs: [],
 };
 
+/** Runs only when it is named, because its Talos images have to be given: see docs/acceptance.md. */
+export const acceptanceSuite: Suite = {
+  name: 'talos',
+  proves: 'install, upgrade and recovery of a real Talos in QEMU',
+  lane: 'host',
+  workers: 1,
+  limitMinutes: 80,
+  needs: [
+    root,
+    binary('qemu-system-x86_64', 'qemu-system-x86'),
+    file('/usr/share/OVMF/OVMF_CODE_4M.fd', 'ovmf'),
+    file('/usr/share/OVMF/OVMF_VARS_4M.fd', 'ovmf'),
+    file('/dev/net/tun', 'the kernel module tun'),
+    binary('ip', 'iproute2'),
+    binary('setpriv', 'util-linux'),
+    binary('talosctl', 'github.com/siderolabs/talos/releases'),
+    binary('kubectl', 'kubernetes.io/docs/tasks/tools'),
+  ],
+};
+
 export const suites: readonly Suite[] = [
   {
     name: 'interop',

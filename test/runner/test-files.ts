@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestFile } from './select-tests.ts';
-import { suites } from './suites.ts';
+import { type Suite, suites } from './suites.ts';
 
 const durationsPath = 'test/durations.json';
 
@@ -17,10 +17,10 @@ interface Durations {
 
 const readDurations = (): Durations => JSON.parse(readFileSync(durationsPath, 'utf8')) as Durations;
 
-/** Lists the files of all suites but `unit`, with their recorded costs. */
-export function listTestFiles(): readonly TestFile[] {
+/** Lists the files of these suites, by default all but `unit` and `talos`, with their recorded costs. */
+export function listTestFiles(listed: readonly Suite[] = suites): readonly TestFile[] {
   const { builds, files } = readDurations();
-  return suites.flatMap((suite) =>
+  return listed.flatMap((suite) =>
     globSync(`test/${suite.name}/**/*.test.ts`)
       .toSorted()
       .map((path) => {
