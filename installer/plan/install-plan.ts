@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../cluster/index.ts';
 import type { Gate } from '../../core/plan/gate.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
@@ -5,7 +6,7 @@ import { type UseKube } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import type { RecordConfig } from '../../rack/memory/config-recorder.ts';
 import { installStepId } from '../../rack/memory/machine-history.ts';
-import type { TalosClient } from '../../talos/index.ts';
+import { resourceKinds, type TalosClient } from '../../talos/index.ts';
 import { type HandOffOptions, handOffPlan } from '../hand-off/hand-off-plan.ts';
 import { type BootstrapEtcd, bootstrapEtcd, joinEtcd } from '../steps/bootstrap-etcd.ts';
 import { checkEtcd } from '../steps/check-etcd.ts';
@@ -54,6 +55,13 @@ export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manif
       after: [installStepId(entry.name), 'bootstrap-etcd'],
     }),
   );
+  const bootstrapObjects = async (signal: AbortSignal): Promise<readonly KubeObject[]> => {
+    const { manifests } = resourceKinds;
+    const [first] = controlPlanes;
+    const listed =
+      first === undefined ? [] : await deps.talos(first, (client) => client.cosiList(manifests, { signal }));
+    return listed.flatMap((manifest) => manifests.spec.parse(manifest.spec)) as readonly KubeObject[];
+  };
   return [
     { ...generateSecrets(secrets), gates },
     { ...writeAccessFile({ ...talosconfig, after: ['secrets'] }), gates },
@@ -79,7 +87,7 @@ export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manif
     checkApi({ kube, after: ['kubeconfig', 'join-etcd'] }),
     checkEtcd({ ask: (signal) => etcdCluster(controlPlanes, signal), after: ['join-etcd'] }),
     checkNodes({ kube, spec, after: ['kubernetes-api', 'etcd-health', ...health.map((step) => step.id)] }),
-    ...(spec.cluster.cni === 'none' ? [] : [checkSystemPods({ kube, after: ['nodes'] })]),
+    ...(spec.cluster.cni === 'none' ? [] : [checkSystemPods({ kube, bootstrapObjects, after: ['nodes'] })]),
     ...handOffPlan({ spec, kube, ...flux, after: [spec.cluster.cni === 'none' ? 'nodes' : 'system-pods'] }),
   ];
 }

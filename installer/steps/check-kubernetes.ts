@@ -92,30 +92,48 @@ function allReady(nodes: readonly KubeObject[], names: readonly string[]): Verdi
   return done;
 }
 
+export interface CheckSystemPods {
+  readonly kube: UseKube;
+  /** The objects that Talos creates from its bootstrap manifests. Those that the config disables are not among them. */
+  readonly bootstrapObjects: (signal: AbortSignal) => Promise<readonly KubeObject[]>;
+  readonly after: readonly string[];
+}
+
+const systemWorkloads = [
+  ['DaemonSet', 'kube-flannel'],
+  ['DaemonSet', 'kube-proxy'],
+  ['Deployment', 'coredns'],
+] as const;
+
 /**
  * Waits for what Talos deploys with its built-in CNI: flannel, kube-proxy and CoreDNS, unless the config disables them.
  * CoreDNS is not waited for while no node is schedulable.
  */
-export function checkSystemPods({ kube, after }: { kube: UseKube; after: readonly string[] }): Step {
+export function checkSystemPods({ kube, bootstrapObjects, after }: CheckSystemPods): Step {
   return {
     id: 'system-pods',
     title: 'Wait for kube-proxy, CoreDNS and the CNI to be ready',
     after,
     timeout: minutes(15),
-    check: (_past, signal) =>
-      kube(async (client) => {
-        const get = (kind: string, name: string) => client.get('apps/v1', kind, name, 'kube-system', signal);
-        for (const name of ['kube-flannel', 'kube-proxy']) {
-          const daemonSet = await get('DaemonSet', name);
-          const is = daemonSet === undefined ? undefined : daemonSetReadiness(daemonSet);
-          if (is !== undefined && is.kind !== 'ready') return blocked(is.reason);
+    check: async (past, signal) => {
+      // Talos creates the objects one by one, and a node can be Ready before the last. One that is missing after this
+      // step has passed once was deleted by the operator.
+      const expected = past.confirmed ? [] : await bootstrapObjects(signal);
+      return kube(async (client) => {
+        for (const [kind, name] of systemWorkloads) {
+          const live = await client.get('apps/v1', kind, name, 'kube-system', signal);
+          if (live === undefined) {
+            if (!expected.some((object) => object.kind === kind && object.metadata.name === name)) continue;
+            return blocked(`${kind} kube-system/${name}: not created by Talos yet`);
+          }
+          const readiness = kind === 'DaemonSet' ? daemonSetReadiness(live) : deploymentReadiness(live);
+          if (readiness.kind === 'ready') continue;
+          if (kind === 'DaemonSet') return blocked(readiness.reason);
+          const nodes = await client.list('v1', 'Node', undefined, signal);
+          if (nodes.some((node) => isSchedulable(node))) return blocked(readiness.reason);
         }
-        const dns = await get('Deployment', 'coredns');
-        const is = dns === undefined ? undefined : deploymentReadiness(dns);
-        if (is === undefined || is.kind === 'ready') return done;
-        const nodes = await client.list('v1', 'Node', undefined, signal);
-        const open = nodes.filter((node) => isSchedulable(node));
-        return open.length === 0 ? done : blocked(is.reason);
-      }),
+        return done;
+      });
+    },
   };
 }

@@ -262,7 +262,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
       ({ cluster: { cni }, machines: [{ name: 'node-1', address: '10.0.0.11' }] }) as unknown as RackSpec;
     const ask = (step: Step) => step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
     const nodes = (cni: 'flannel' | 'none') => ask(checkNodes({ kube, spec: spec(cni), after: [] }));
-    const systemPods = () => ask(checkSystemPods({ kube, after: [] }));
+    const systemPods = () => ask(checkSystemPods({ kube, bootstrapObjects: async () => [], after: [] }));
     const node = (unschedulable: boolean): KubeObject => ({
       apiVersion: 'v1',
       kind: 'Node',
