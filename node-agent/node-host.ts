@@ -1,3 +1,4 @@
+import type { SystemInfo } from '../core/machines/system-info.ts';
 import type { Millis } from '../core/values/millis.ts';
 
 export interface ProgramResult {
@@ -13,6 +14,8 @@ export interface NodeHost {
   run(program: string, args: readonly string[], within: Millis): Promise<ProgramResult>;
   /** `undefined` when there is no such file. */
   readText(path: string): Promise<string | undefined>;
+  /** Reads the node's model, serial number, firmware, CPU and memory. */
+  readSystemInfo?(): Promise<SystemInfo>;
   /** Finds the PID of a process, in any container, whose command line contains this word. */
   findProcess(word: string): Promise<number | undefined>;
   /** Whether the kernel reports an exclusive holder of the device, in any container: a mount, DRBD or ZFS. */

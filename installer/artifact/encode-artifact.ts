@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { encodeTarHeader, tarBlockBytes, tarPadding } from '../../pxe/index.ts';
+import { tarOf } from '../../pxe/index.ts';
 
 /** File contents by path. */
 export type ArtifactFiles = ReadonlyMap<string, Uint8Array>;
@@ -21,16 +21,10 @@ export interface OciArtifact {
 }
 
 /** Builds a reproducible artifact: it contains no timestamp or author, so equal files give an equal digest. */
-export function encodeArtifact(files: ArtifactFiles): OciArtifact {
+export async function encodeArtifact(files: ArtifactFiles): Promise<OciArtifact> {
   const sorted = [...files].toSorted(([one], [other]) => (one < other ? -1 : 1));
   const paths = sorted.map(([path]) => path);
-  const members = sorted.flatMap(([name, bytes]) => [
-    encodeTarHeader({ name, sizeBytes: bytes.length }),
-    bytes,
-    new Uint8Array(tarPadding(bytes.length)),
-  ]);
-  const archive = Buffer.concat([...members, new Uint8Array(2 * tarBlockBytes)]);
-  const layer = partOf('application/vnd.cncf.flux.content.v1.tar+gzip', gzipSync(archive));
+  const layer = partOf('application/vnd.cncf.flux.content.v1.tar+gzip', gzipSync(await tarOf(sorted)));
   const config = partOf('application/vnd.cncf.flux.config.v1+json', Buffer.from(JSON.stringify({ paths })));
   const mediaType = 'application/vnd.oci.image.manifest.v1+json';
   const manifest = { schemaVersion: 2, mediaType, config: describe(config), layers: [describe(layer)] };

@@ -4,7 +4,7 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type ArtifactFiles, encodeArtifact, type OciArtifact } from './encode-artifact.ts';
 
 /** Packages the rack file's platform and the operator's `own` files under the folder that `flux.source.path` names. */
-export function platformArtifact(spec: RackSpec, own: ArtifactFiles = new Map()): OciArtifact {
+export function platformArtifact(spec: RackSpec, own: ArtifactFiles = new Map()): Promise<OciArtifact> {
   const rendered = renderTree(spec).map(({ path, text }) => [path, Buffer.from(text)] as const);
   // Exclude platform files left by an earlier render.
   const others = [...own].filter(([path]) => !path.startsWith('platform/'));

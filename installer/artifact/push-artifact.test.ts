@@ -4,7 +4,7 @@ import type { HttpDownloadCall, OpenHttp } from '../../core/ports.ts';
 import { encodeArtifact } from './encode-artifact.ts';
 import { pushArtifact } from './push-artifact.ts';
 
-const artifact = encodeArtifact(new Map([['a.yaml', Buffer.from('a')]]));
+const artifact = await encodeArtifact(new Map([['a.yaml', Buffer.from('a')]]));
 const wish = {
   url: 'oci://registry.lab/fleet',
   tag: 'main',

@@ -15,7 +15,7 @@ export async function pushServiceCharts(
   signal: AbortSignal,
 ): Promise<void> {
   for (const { version: tag, files } of serviceCharts(spec)) {
-    const chart = encodeArtifact(new Map(files.map(({ path, text }) => [path, Buffer.from(text)])));
+    const chart = await encodeArtifact(new Map(files.map(({ path, text }) => [path, Buffer.from(text)])));
     await pushArtifact(chart, { ...options, tag }, openHttp, signal);
   }
 }

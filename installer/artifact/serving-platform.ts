@@ -13,7 +13,7 @@ export const servingPlatform = (job: RackJob): RackJob => ({
     const { spec } = rack.options.rackFile;
     const at = servedAt(spec.flux.source);
     if (at === undefined) return job.work(rack);
-    const listener = await serveArtifact(platformArtifact(spec), at, rack.ports.network);
+    const listener = await serveArtifact(await platformArtifact(spec), at, rack.ports.network);
     try {
       return await job.work(rack);
     } finally {

@@ -9,6 +9,7 @@ import {
 import type { Plan } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
+import type { OciArtifact } from '../artifact/encode-artifact.ts';
 import { platformArtifact } from '../artifact/platform-artifact.ts';
 import { checkNodesReady } from '../steps/check-kubernetes.ts';
 import { handOffToFlux } from '../steps/hand-off-to-flux.ts';
@@ -35,7 +36,12 @@ export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, aft
   const layers = platformLayers(spec);
   const layerIds = layers.map(({ id }) => id);
   const objects = source === undefined ? undefined : fluxObjects(source);
-  const served = servedAt(source) === undefined ? undefined : { digest: platformArtifact(spec).manifest.digest, run };
+  let artifact: Promise<OciArtifact> | undefined;
+  const digest = async () => {
+    artifact ??= platformArtifact(spec);
+    return (await artifact).manifest.digest;
+  };
+  const served = servedAt(source) === undefined ? undefined : { digest, run };
   return [
     ...handOffToFlux({ kube, manifest, objects, served, layerIds, after }),
     ...installPlatform({

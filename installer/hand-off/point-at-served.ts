@@ -12,7 +12,8 @@ import {
 } from './flux-pointer.ts';
 
 export interface Served {
-  readonly digest: string;
+  /** Computes the artifact's digest. */
+  readonly digest: () => Promise<string>;
   /** The id of this run. It triggers a reconciliation of a source that has been unreachable for a long time. */
   readonly run: string;
 }
@@ -22,13 +23,13 @@ export interface Served {
  * later holder of this address cannot serve anything else. A cluster that was moved to another source is never moved
  * back.
  */
-export function pointAtServed({ source, kustomization }: FluxPointer, { digest, run }: Served, kube: UseKube): Step {
+export function pointAtServed({ source, kustomization }: FluxPointer, served: Served, kube: UseKube): Step {
   let isApplied = false;
-  const pinned = {
+  const pinnedTo = (digest: string) => ({
     ...source,
-    metadata: { ...source.metadata, annotations: { 'reconcile.fluxcd.io/requestedAt': run } },
+    metadata: { ...source.metadata, annotations: { 'reconcile.fluxcd.io/requestedAt': served.run } },
     spec: { ...(source['spec'] as object), ref: { digest }, insecure: true },
-  };
+  });
   return {
     ...handOffStep(source),
     check: (_past, signal) =>
@@ -41,6 +42,7 @@ export function pointAtServed({ source, kustomization }: FluxPointer, { digest, 
           throw sourceChanged({ wanted: urlOf(source), object: nameOf(applying) });
         if (fetching === undefined || applying === undefined) return todo('source not configured yet');
         // Between runs the source is not ready, but it keeps the artifact that it fetched.
+        const digest = await served.digest();
         const behind = [fetching, applying].find((one) => revisionOf(one) !== digest);
         const is = readiness(behind ?? applying);
         if (behind === undefined && is.kind === 'ready') return done;
@@ -49,7 +51,8 @@ export function pointAtServed({ source, kustomization }: FluxPointer, { digest, 
       }),
     apply: (_found, signal) =>
       kube(async (client) => {
-        for (const object of [pinned, provisional(kustomization)]) await client.apply(object, signal);
+        for (const object of [pinnedTo(await served.digest()), provisional(kustomization)])
+          await client.apply(object, signal);
         isApplied = true;
       }),
   };

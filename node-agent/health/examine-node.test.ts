@@ -8,6 +8,12 @@ import { examineNode } from './examine-node.ts';
 import { parseSmart } from './parse-smart.ts';
 
 describe('examineNode', () => {
+  it('reports the server’s model and serial number', async () => {
+    const system = { model: 'Dell Inc. PowerEdge R640', serial: '7XK2M33' };
+    const node = Object.assign(new RecordedNode(), { readSystemInfo: async () => system });
+    expect((await examineNode(node)).system).toEqual(system);
+  });
+
   it('reports the serial and temperature of each disk and the total memory errors', async () => {
     const node = new RecordedNode();
     const counts = { ce_count: '3\n', ue_count: '0\n' };

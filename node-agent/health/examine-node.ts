@@ -1,3 +1,4 @@
+import type { SystemInfo } from '../../core/machines/system-info.ts';
 import type { Replica } from '../../core/storage/replica.ts';
 import { seconds } from '../../core/values/millis.ts';
 import type { NodeHost } from '../node-host.ts';
@@ -8,6 +9,7 @@ import { type DiskHealth, parseSmart } from './parse-smart.ts';
 
 /** Hardware and storage health that the Talos API does not expose. */
 export interface NodeHealth {
+  readonly system?: SystemInfo | undefined;
   readonly disks: readonly (DiskHealth & { readonly wwid?: string })[];
   /** Error counts since boot. Absent if the kernel has no EDAC counters. */
   readonly memory?: { readonly corrected: number; readonly uncorrected: number };
@@ -28,6 +30,7 @@ export async function examineNode(host: NodeHost): Promise<NodeHealth> {
   }
   const memory = await readMemoryErrors(host);
   return {
+    system: await host.readSystemInfo?.(),
     disks: health,
     ...(memory === undefined ? {} : { memory }),
     thinPools: logical.filter(({ metadataPercent }) => metadataPercent !== undefined),

@@ -1,6 +1,8 @@
 /** Debian packages with the tools that the node agent runs. */
 export const tools: readonly string[] = [
   'util-linux', // lsblk, wipefs
+  'dash', // systeminformation starts its tools through sh
+  'dmidecode',
   'lvm2',
   'dmsetup',
   'thin-provisioning-tools',

@@ -3,14 +3,12 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeLargeFiles } from '../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
 import { exportBundle, importBundle } from './asset-bundle.ts';
 import { AssetCache, hashOf } from './asset-cache.ts';
 import { type AssetLock, readLock } from './asset-lock.ts';
-import { decodeTarHeader, encodeTarHeader } from './tar-header.ts';
 
 const ports = { files: nodeFiles, largeFiles: nodeLargeFiles };
 const key = (name: string) => `abc/v1.13.9/${name}`;
@@ -113,17 +111,5 @@ describe('an asset bundle', () => {
     await expect(importBundle({ path, lock: mine, lockPath, cache }, ports)).rejects.toMatchObject({
       code: 'pxe/asset-changed',
     });
-  });
-});
-
-describe('decodeTarHeader', () => {
-  it('decodes any block without throwing and round-trips a header', () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ minLength: 0, maxLength: 600 }), (bytes) => {
-        expect(() => decodeTarHeader(bytes)).not.toThrow();
-      }),
-    );
-    const member = { name: 'sha256/abc', sizeBytes: 7 * 1024 ** 3 };
-    expect(decodeTarHeader(encodeTarHeader(member))).toEqual(member);
   });
 });

@@ -1,9 +1,11 @@
-import type { Files, LargeFiles, ReadableFile } from '../../core/ports.ts';
+import { text } from 'node:stream/consumers';
+import type { Files, LargeFiles } from '../../core/ports.ts';
 import { type AssetCache, hashOf } from './asset-cache.ts';
 import { assetChanged, bundleBroken, bundleMissing } from './asset-faults.ts';
 import { type AssetLock, lockFileName, parseLock, renderLock } from './asset-lock.ts';
+import { packTar, type TarMember } from './pack-tar.ts';
 import { pin } from './pull-assets.ts';
-import { decodeTarHeader, encodeTarHeader, tarBlockBytes, tarPadding } from './tar-header.ts';
+import { unpackTar } from './unpack-tar.ts';
 
 type BundlePorts = {
   readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'>;
@@ -25,23 +27,7 @@ export async function exportBundle(
   await largeFiles.remove(draft);
   const archive = await largeFiles.append(draft);
   try {
-    const text = new TextEncoder().encode(renderLock(lock));
-    await archive.write(encodeTarHeader({ name: lockFileName, sizeBytes: text.length }));
-    await archive.write(text);
-    await archive.write(new Uint8Array(tarPadding(text.length)));
-    const contents = new Map(Object.entries(lock).map(([key, locked]) => [locked.sha256, { key, locked }]));
-    for (const [sha256, { key, locked }] of contents) {
-      const file = await files.open(await cache.require(key, locked));
-      if (file === undefined) continue;
-      try {
-        await archive.write(encodeTarHeader({ name: `sha256/${sha256}`, sizeBytes: file.sizeBytes }));
-        for await (const chunk of file.stream(0, file.sizeBytes)) await archive.write(chunk);
-        await archive.write(new Uint8Array(tarPadding(file.sizeBytes)));
-      } finally {
-        await file.close();
-      }
-    }
-    await archive.write(new Uint8Array(2 * tarBlockBytes));
+    for await (const chunk of packTar(membersOf(lock, cache, files))) await archive.write(chunk);
   } finally {
     await archive.close();
   }
@@ -62,12 +48,13 @@ export async function importBundle(
   try {
     let imported: AssetLock | undefined;
     const verified = new Set<string>();
-    for await (const { name, offsetBytes, sizeBytes } of membersOf(bundle, path)) {
+    const members = unpackTar(bundle.stream(0, bundle.sizeBytes), (why) => bundleBroken({ path, why }));
+    for await (const { name, sizeBytes, content } of members) {
       if (imported === undefined) {
         if (name !== lockFileName || sizeBytes > lockLimitBytes) {
           throw bundleBroken({ path, why: `its first entry is not ${lockFileName}` });
         }
-        imported = parseLock(new TextDecoder().decode(await bundle.read(offsetBytes, sizeBytes)), path);
+        imported = parseLock(await text(content as AsyncIterable<Uint8Array>), path);
         ensurePinsMatch(imported, lock);
         continue;
       }
@@ -77,7 +64,7 @@ export async function importBundle(
       await largeFiles.remove(draft);
       const file = await largeFiles.append(draft);
       try {
-        for await (const chunk of bundle.stream(offsetBytes, offsetBytes + sizeBytes)) await file.write(chunk);
+        for await (const chunk of content) await file.write(chunk);
       } finally {
         await file.close();
       }
@@ -107,14 +94,17 @@ function ensurePinsMatch(imported: AssetLock, lock: AssetLock): void {
   }
 }
 
-async function* membersOf(file: ReadableFile, path: string) {
-  for (let at = 0; ; ) {
-    const header = decodeTarHeader(await file.read(at, tarBlockBytes));
-    if (header === 'end') return;
-    if (header === undefined) throw bundleBroken({ path, why: `no tar header at byte ${at}` });
-    const offsetBytes = at + tarBlockBytes;
-    at = offsetBytes + header.sizeBytes + tarPadding(header.sizeBytes);
-    if (at > file.sizeBytes) throw bundleBroken({ path, why: `it is truncated in ${header.name}` });
-    yield { ...header, offsetBytes };
+async function* membersOf(lock: AssetLock, cache: AssetCache, files: BundlePorts['files']): AsyncGenerator<TarMember> {
+  const pins = new TextEncoder().encode(renderLock(lock));
+  yield { name: lockFileName, sizeBytes: pins.length, content: [pins] };
+  const contents = new Map(Object.entries(lock).map(([key, locked]) => [locked.sha256, { key, locked }]));
+  for (const [sha256, { key, locked }] of contents) {
+    const file = await files.open(await cache.require(key, locked));
+    if (file === undefined) continue;
+    try {
+      yield { name: `sha256/${sha256}`, sizeBytes: file.sizeBytes, content: file.stream(0, file.sizeBytes) };
+    } finally {
+      await file.close();
+    }
   }
 }

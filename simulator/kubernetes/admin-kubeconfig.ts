@@ -1,8 +1,11 @@
 import { gzipSync } from 'node:zlib';
 import { stringify } from 'yaml';
 import type { Clock } from '../../core/ports.ts';
+import { tarOf } from '../../pxe/index.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import { issueLeaf } from '../sim-pki.ts';
+
+const tarHeaderBytes = 512;
 
 /**
  * The admin kubeconfig as a control plane sends it: a gzipped tar with one file. Talos never closes its tar writer, so
@@ -10,7 +13,8 @@ import { issueLeaf } from '../sim-pki.ts';
  */
 export async function kubeconfigArchive(config: NodeConfig, clock: Clock): Promise<Uint8Array> {
   const content = Buffer.from(await renderKubeconfig(config, clock));
-  return gzipSync(Buffer.concat([tarHeader('kubeconfig', content.length), content]));
+  const archive = await tarOf([['kubeconfig', content]]);
+  return gzipSync(archive.subarray(0, tarHeaderBytes + content.length));
 }
 
 async function renderKubeconfig({ cluster }: NodeConfig, clock: Clock): Promise<string> {
@@ -37,22 +41,4 @@ async function renderKubeconfig({ cluster }: NodeConfig, clock: Clock): Promise<
     contexts: [{ name: user, context: { cluster: cluster.name, namespace: 'default', user } }],
     'current-context': user,
   });
-}
-
-/** A ustar header (POSIX 1003.1 pax, "ustar Interchange Format") for a regular file. */
-export function tarHeader(name: string, sizeBytes: number): Uint8Array {
-  const header = Buffer.alloc(512);
-  const octal = (value: number, digits: number) => `${value.toString(8).padStart(digits, '0')}\0`;
-  header.write(name, 0);
-  header.write(octal(0o600, 7), 100);
-  header.write(octal(0, 7), 108);
-  header.write(octal(0, 7), 116);
-  header.write(octal(sizeBytes, 11), 124);
-  header.write(octal(0, 11), 136);
-  header.write(' '.repeat(8), 148);
-  header.write('0', 156);
-  header.write('ustar\x0000', 257);
-  const sum = header.reduce((total, octet) => total + octet, 0);
-  header.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148);
-  return header;
 }

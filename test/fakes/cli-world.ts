@@ -26,6 +26,7 @@ export class CliWorld implements World {
   readonly host = {
     name: 'laptop',
     portHolder: unexpectedCall,
+    systemInfo: async () => ({}),
     nftRuleset: unexpectedCall,
     freeBytes: unexpectedCall,
     isClockSynchronized: async (): Promise<boolean | undefined> => undefined,

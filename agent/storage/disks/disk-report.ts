@@ -6,7 +6,7 @@ import type { NodeAgentClient } from '../node-agent/node-agent-client.ts';
 /** The health of one disk, of a machine's memory, or of a node agent that did not respond. */
 export interface DiskLine {
   readonly machine: string;
-  /** `/dev/sda`, `array md0`, `memory`, or `agent`. */
+  /** `/dev/sda`, `array md0`, `memory`, `system` (the server itself), or `agent`. */
   readonly what: string;
   /** Talos does not report the serial of SATA and SAS disks. */
   readonly serial?: string | undefined;
@@ -28,7 +28,7 @@ export async function readDiskReport(
 
 async function linesOf(machine: string, agent: Pick<NodeAgentClient, 'examine'>): Promise<readonly DiskLine[]> {
   try {
-    const { disks, groups, memory } = await agent.examine(machine);
+    const { system, disks, groups, memory } = await agent.examine(machine);
     const { corrected = 0, uncorrected = 0 } = memory ?? {};
     const troubles = [
       ...(uncorrected > 0 ? [`has ${plural(uncorrected, 'uncorrected error')} since boot`] : []),
@@ -36,6 +36,7 @@ async function linesOf(machine: string, agent: Pick<NodeAgentClient, 'examine'>)
     ];
     return [
       ...disks.map(({ path, ...disk }) => ({ machine, what: path, ...disk })),
+      ...(system?.model === undefined ? [] : [{ machine, what: 'system', ...system, troubles: [] }]),
       ...groups.map((group) => ({ machine, ...group })),
       ...(troubles.length === 0 ? [] : [{ machine, what: 'memory', troubles }]),
     ];

@@ -2,6 +2,8 @@ import { z } from 'zod';
 
 /** The fields read from the agent's response to `examine` (see `NodeHealth`). */
 export const nodeReport = z.object({
+  /** Absent with a 0.1.0 agent. */
+  system: z.object({ model: z.string().optional(), serial: z.string().optional() }).optional(),
   disks: z.array(
     z.object({
       path: z.string(),

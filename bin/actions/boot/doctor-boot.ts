@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
 import { defineFault, Fault } from '../../../core/fault.ts';
+import type { SystemInfo } from '../../../core/machines/system-info.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import {
@@ -57,7 +58,11 @@ export const doctorBoot = (rackPath: string | undefined, flags: DoctorFlags, wor
       ...evaluateProbe(asked.answers, ours, spec?.boot.dhcp),
       ...evaluateHost(facts),
     ];
-    await printDiagnosis({ answers: asked.answers ?? [], findings }, flags.output, world);
+    await printDiagnosis(
+      { answers: asked.answers ?? [], findings, host: await world.host.systemInfo() },
+      flags.output,
+      world,
+    );
     return findings.some(({ verdict }) => verdict === 'fail') ? 2 : 0;
   });
 
@@ -86,13 +91,13 @@ async function probeDhcp(
 }
 
 async function printDiagnosis(
-  { answers, findings }: { answers: readonly ServerReply[]; findings: readonly Finding[] },
+  { answers, findings, host }: { answers: readonly ServerReply[]; findings: readonly Finding[]; host: SystemInfo },
   output: DoctorFlags['output'],
   { out, env }: World,
 ): Promise<void> {
   const look = plainStyleOf({ env });
   const rows = answers.map((one) => ({ ...parseReply(one), askedAs: one.asker.name, firmware: describeReply(one) }));
-  const document = { apiVersion: 'rackwright.dev/v1alpha1', kind: 'BootDiagnosis', answers: rows, findings };
+  const document = { apiVersion: 'rackwright.dev/v1alpha1', kind: 'BootDiagnosis', host, answers: rows, findings };
   if (output === 'json' || output === 'yaml') out.write(await renderDocument(document, output));
   else {
     const cells = rows.map((row) => [

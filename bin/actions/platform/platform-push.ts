@@ -38,7 +38,7 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
       });
     }
     const own = from === undefined ? undefined : await readUserManifests(resolve(world.workingDirectory, from), world);
-    const artifact = platformArtifact(spec, own);
+    const artifact = await platformArtifact(spec, own);
     const login = registryLogin(world);
     const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];
     await pushServiceCharts(spec, wish, world.openHttp, signal);

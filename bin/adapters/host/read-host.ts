@@ -1,13 +1,16 @@
 import { statfs } from 'node:fs/promises';
 import { hostname } from 'node:os';
+import type { SystemInfo } from '../../../core/machines/system-info.ts';
 import { portHolder } from '../sockets/port-holder.ts';
 import { nodeProcesses } from './node-processes.ts';
 
-/** Readers for facts about this Linux host. A fact that is unavailable is `undefined`. */
+/** Readers for facts about this host. A fact that is unavailable is `undefined`. */
 export const readHost = {
   name: hostname(),
   portHolder,
   processes: nodeProcesses,
+
+  systemInfo: async (): Promise<SystemInfo> => (await import('./read-system-info.ts')).readSystemInfo(),
 
   /** The text of `nft -j list ruleset`. */
   nftRuleset: () => outputOf('nft', ['-j', 'list', 'ruleset']),

@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { open, readdir, readFile } from 'node:fs/promises';
 import { execa } from 'execa';
 import type { NodeHost } from '../../../node-agent/node-host.ts';
+import { readSystemInfo } from '../host/read-system-info.ts';
 import { errorCodeOf } from '../system-error.ts';
 
 /** Forces English output, and makes LVM create its device nodes itself, because udev may not be running. */
@@ -16,6 +17,8 @@ export const thisNode: NodeHost = {
   },
 
   readText: (path) => readFile(path, 'utf8').catch((): undefined => undefined),
+
+  readSystemInfo,
 
   async findProcess(word) {
     const ids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name) && name !== String(process.pid));

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { status } from '@grpc/grpc-js';
+import { tarOf } from '../../../pxe/index.ts';
 import { ListRequest_Type as FileType } from '../../../talos/gen/machine/file_pb.ts';
 import type { MachineService } from '../../../talos/gen/machine/machine_pb.ts';
-import { tarHeader } from '../../kubernetes/admin-kubeconfig.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { filesOf } from '../node-files.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
@@ -47,17 +47,15 @@ export function fileCalls(node: TalosNode): Pick<TalosHandlers<typeof MachineSer
       const files = filesOf(node);
       if (!files.has(rootPath)) throw missing(rootPath);
       const found = [...files].filter(([path]) => path === rootPath || path.startsWith(`${rootPath}/`));
-      const blocks = found.flatMap(([path, file]) =>
-        file === 'directory' ? [] : [tarHeader(path.slice(rootPath.length + 1) || path, file.length), padded(file)],
+      const members = found.flatMap(([path, file]) =>
+        file === 'directory' ? [] : [[path.slice(rootPath.length + 1) || path, file] as const],
       );
-      yield* streamChunks(gzipSync(Buffer.concat([...blocks, Buffer.alloc(1024)])));
+      yield* streamChunks(gzipSync(await tarOf(members)));
     },
   };
 }
 
 const missing = (path: string) => new Refusal(status.UNKNOWN, `lstat ${path}: no such file or directory`);
-
-const padded = (bytes: Uint8Array) => Buffer.concat([bytes, Buffer.alloc((512 - (bytes.length % 512)) % 512)]);
 
 /** Splits bytes into stream chunks at arbitrary boundaries, as Talos does. */
 export async function* streamChunks(bytes: Uint8Array): AsyncGenerator<{ bytes: Uint8Array }, void> {

@@ -71,7 +71,7 @@ async function operator(components: readonly string[]) {
     const digests = new Map<string, string>();
     for (const { from } of (await listed()).filter(({ kind }) => kind !== 'manifest')) {
       const { repository, version: tag } = parseReference(from.replace('oci://', ''));
-      const chart = chartOf(tag, running('of-chart', images));
+      const chart = await chartOf(tag, running('of-chart', images));
       const wish = { url: `oci://${host}/${repository}`, tag, insecure: true, login, prune: true };
       await pushArtifact(chart, wish, openHttp, new AbortController().signal);
       digests.set(from, chart.manifest.digest);
@@ -81,9 +81,9 @@ async function operator(components: readonly string[]) {
   return { host, world, run, listed, fill, pins: () => world.files.readText('/work/pins.yaml') };
 }
 
-function chartOf(version: string, template: string) {
+async function chartOf(version: string, template: string) {
   const files = { 'a/Chart.yaml': `apiVersion: v2\nname: a\nversion: ${version}\n`, 'a/templates/a.yaml': template };
-  const made = encodeArtifact(new Map(Object.entries(files).map(([path, text]) => [path, Buffer.from(text)])));
+  const made = await encodeArtifact(new Map(Object.entries(files).map(([path, text]) => [path, Buffer.from(text)])));
   const bytes = Buffer.from(Buffer.from(made.manifest.bytes).toString().replace(made.layer.mediaType, chartMediaType));
   return { ...made, manifest: { ...made.manifest, bytes, digest: digestOf(bytes) } };
 }

@@ -66,7 +66,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     const rack = rackOf({ profile: 'full', with: ['haproxy'] }, source);
     const [wish, { signal }] = [{ ...source, login, prune: false }, new AbortController()];
     await pushServiceCharts(rack, wish, openHttp, signal);
-    await pushArtifact(platformArtifact(rack), wish, openHttp, signal);
+    await pushArtifact(await platformArtifact(rack), wish, openHttp, signal);
     for (const one of loginSecret(host)) await client.apply(one);
     const released = async () => (await client.list(...helmRelease)).map(({ metadata }) => metadata.name);
 
@@ -97,7 +97,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     await Promise.all([cluster.giveNetwork(), cluster.giveVolume()]);
     const [port = 0] = await freePorts(1);
     const served = rackOf({ profile: 'distro' }, { ...oci(`127.0.0.1:${port}`), served: true });
-    const server = await serveArtifact(platformArtifact(served), { address: '127.0.0.1', port }, nodeNetwork);
+    const server = await serveArtifact(await platformArtifact(served), { address: '127.0.0.1', port }, nodeNetwork);
     try {
       expect(await faultsOf(await cluster.up(served))).toEqual([]);
     } finally {

@@ -17,7 +17,9 @@ export async function startMirror(program: string, opened: AsyncDisposableStack)
     const { name, version } = component.chart;
     const chart = stubChart(component.id, component.chart);
     await server.pushChart(`charts/${name}`, version, chart);
-    const { layer } = encodeArtifact(new Map(Object.entries(chart).map(([path, text]) => [path, Buffer.from(text)])));
+    const { layer } = await encodeArtifact(
+      new Map(Object.entries(chart).map(([path, text]) => [path, Buffer.from(text)])),
+    );
     files.set(`${name}.tgz`, layer.bytes);
     entries[name] = [{ apiVersion: 'v2', name, version, urls: [`${name}.tgz`] }];
   }
