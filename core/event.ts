@@ -11,8 +11,8 @@ import type { MacAddress } from './values/mac-address.ts';
 export type Event =
   | { type: 'run.started'; command: string; rack: string; machines: readonly { name: string; role: string }[] }
   | { type: 'boot.listening'; interface: string; address: string; services: readonly string[] }
-  /** `machine` is the name in the rack file; absent for an unknown machine. */
-  | { type: 'boot.decided'; mac: MacAddress; machine?: string; firmware: string; decision: string }
+  /** `machine` is the name in the rack file; absent for an unknown machine. `isHeld`: it is offered nothing. */
+  | { type: 'boot.decided'; mac: MacAddress; machine?: string; firmware: string; decision: string; isHeld?: true }
   /** A request reached the DHCP or ProxyDHCP service. `isAnswered`: the machine was offered a boot file. */
   | {
       type: 'boot.asked';

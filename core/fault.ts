@@ -27,6 +27,8 @@ export interface FaultDefinition<Details> {
   readonly state: (details: Details) => string;
   /** What to do next. */
   readonly remedy: (details: Details) => string;
+  /** The step id to pass to `--retry`, if the remedy calls for it. */
+  readonly retry?: (details: Details) => string | undefined;
 }
 
 /** A user-facing error: what happened, the resulting state, and what to do next. Released codes never change. */
@@ -37,6 +39,7 @@ export class Fault extends Error {
   readonly exitCode: ExitCode;
   readonly state: string;
   readonly remedy: string;
+  readonly retry: string | undefined;
   readonly places: readonly SourceLocation[];
 
   constructor(fields: {
@@ -46,6 +49,7 @@ export class Fault extends Error {
     title: string;
     state: string;
     remedy: string;
+    retry?: string | undefined;
     places: readonly SourceLocation[];
     cause?: unknown;
   }) {
@@ -55,18 +59,24 @@ export class Fault extends Error {
     this.exitCode = fields.exitCode;
     this.state = fields.state;
     this.remedy = fields.remedy;
+    this.retry = fields.retry;
     this.places = fields.places;
   }
 }
 
 /** A fault as plain data, for events and journal records. */
-export type FaultView = Pick<Fault, 'code' | 'state' | 'remedy' | 'places'> & { readonly title: string };
+export type FaultView = Pick<Fault, 'code' | 'state' | 'remedy' | 'places'> & {
+  readonly title: string;
+  /** The step id to pass to `--retry`. */
+  readonly retry?: string;
+};
 
-export const viewOf = ({ code, message, state, remedy, places }: Fault): FaultView => ({
+export const viewOf = ({ code, message, state, remedy, retry, places }: Fault): FaultView => ({
   code,
   title: message,
   state,
   remedy,
+  ...(retry === undefined ? {} : { retry }),
   places,
 });
 
@@ -84,6 +94,7 @@ export function defineFault<Details>(code: string, definition: FaultDefinition<D
       title: definition.title(details),
       state: definition.state(details),
       remedy: definition.remedy(details),
+      retry: definition.retry?.(details),
       places: more.places ?? [],
       ...(more.cause === undefined ? {} : { cause: more.cause }),
     });

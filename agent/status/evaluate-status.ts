@@ -72,6 +72,7 @@ const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | 
   storage({ storage }) {
     const volumes = responseOf(storage)?.filter(({ kind }) => kind === 'volume');
     if (volumes === undefined) return undefined;
+    if (volumes.length === 0) return 'LINSTOR has no volumes.';
     const count = (some: typeof volumes) => new Set(some.map(({ name }) => name)).size;
     return `${count(volumes.filter(({ troubles }) => troubles.length === 0))}/${count(volumes)} volumes are healthy.`;
   },

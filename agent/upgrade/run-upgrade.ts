@@ -16,7 +16,12 @@ const jobs: Readonly<Record<UpgradePart, (options: UpgradeOptions & KubernetesOp
   config: rollOutConfig,
 };
 
-type Options = UpgradeOptions & KubernetesOptions & { readonly parts: readonly UpgradePart[] };
+type Options = UpgradeOptions &
+  KubernetesOptions & {
+    readonly parts: readonly UpgradePart[];
+    /** Amends the outcome after all parts have succeeded or were shown. */
+    readonly finish?: (outcome: RunOutcome) => RunOutcome;
+  };
 
 /** Upgrades the machines of a cluster to match the rack file. Never throws. */
 export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> =>
@@ -42,7 +47,8 @@ const runPartsInSequence = (options: Options): RackJob => ({
       if (outcome.kind !== 'done' && outcome.kind !== 'shown') return outcome;
       outcomes.push(outcome);
     }
-    return combineOutcomes(outcomes);
+    const combined = combineOutcomes(outcomes);
+    return options.finish?.(combined) ?? combined;
   },
 });
 

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Event } from '../../core/event.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
-import { changesSince } from './saved-plan.ts';
+import type { RackOptions } from '../../rack/index.ts';
+import { changesSince, savePlans } from './saved-plan.ts';
 
 const machine = (before: string, more: Partial<PlannedMachine> = {}): PlannedMachine => ({
   name: 'cp-1',
@@ -20,6 +22,18 @@ const planOf = (...machines: readonly PlannedMachine[]): PlanView => ({
 const planned = planOf(machine('v1.13.8'));
 
 describe('a saved upgrade plan', () => {
+  it('is reported once for all its parts, with the command that applies it', async () => {
+    const events: Event[] = [];
+    const { judgePlan, finish } = savePlans(
+      { path: 'lab.plan.json', rackFilePath: 'rack.yaml', flags: {} },
+      { rackFile: { spec: {} } as RackOptions['rackFile'], emit: (event) => events.push(event) },
+      { files: { writeAtomically: async () => undefined }, clock: { now: () => new Date(0) } },
+    );
+    for (const plan of [planned, planOf(), planOf()]) await judgePlan?.(plan);
+    expect(finish({ kind: 'shown', steps: 2 })).toMatchObject({ next: 'rackwright apply lab.plan.json' });
+    expect(events).toMatchObject([{ type: 'file.written', path: 'lab.plan.json' }]);
+  });
+
   it('stays valid while nothing has changed, and when it is partly done', () => {
     expect(changesSince(planned, planOf(machine('v1.13.8', { macs: ['a', 'b'] })))).toEqual([]);
     expect(changesSince(planned, planOf(machine('', { changes: [] })))).toEqual([]);

@@ -4,6 +4,7 @@ import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { RackOptions } from '../../rack/run/open-rack.ts';
+import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { renderUpgradePlan, type UpgradePlanFile } from './upgrade-plan-file.ts';
 
 const notAsPlanned = defineFault<{ path: string; changes: readonly string[] }>('agent/not-as-planned', {
@@ -19,7 +20,7 @@ const digestOfSpec = (spec: RackSpec): Promise<string> => sha256Hex(JSON.stringi
 
 type PlanHook = Pick<RackOptions, 'judgePlan'>;
 
-/** Saves each plan of a run to a file, for `enforceSavedPlan`. */
+/** Saves each plan of a run to a file, for `enforceSavedPlan`. `finish` reports the file once all are saved. */
 export function savePlans(
   {
     path,
@@ -28,7 +29,7 @@ export function savePlans(
   }: { readonly path: string; readonly rackFilePath: string } & Pick<UpgradePlanFile, 'flags'>,
   { rackFile, emit }: Pick<RackOptions, 'rackFile' | 'emit'>,
   { files, clock }: { readonly files: Pick<Files, 'writeAtomically'>; readonly clock: Pick<Clock, 'now'> },
-): PlanHook {
+): PlanHook & { readonly finish: (outcome: RunOutcome) => RunOutcome } {
   const plans: PlanView[] = [];
   return {
     async judgePlan(plan) {
@@ -43,7 +44,11 @@ export function savePlans(
         /\.ya?ml$/.test(path) ? 'yaml' : 'json',
       );
       await files.writeAtomically(path, text, 0o600);
+    },
+    finish(outcome) {
+      if (plans.length === 0) return outcome;
       emit({ type: 'file.written', path, what: 'plan file' });
+      return outcome.kind === 'shown' ? { ...outcome, next: `rackwright apply ${path}` } : outcome;
     },
   };
 }

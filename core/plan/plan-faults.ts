@@ -17,6 +17,7 @@ export const onceUncertain = defineFault<{ title: string; step: string; reason: 
   state: () => 'The step was not retried, because running it twice could lose data.',
   remedy: ({ step }) =>
     `Check the machine. If it is safe to repeat the step, run the same command with --retry ${step}`,
+  retry: ({ step }) => step,
 });
 
 export const planImpossible = defineFault<{ step: string; needs: string }>('core/plan-impossible', {

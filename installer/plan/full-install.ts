@@ -46,7 +46,7 @@ export function handOffOutcome(rack: Pick<OpenRack, 'accessFiles' | 'memory' | '
     open > 0 && !namesDataDisks(spec)
       ? '; no disks for volumes'
       : open > 1
-        ? `; ${open} layers are waiting for volumes`
+        ? `; ${open === 1 ? '1 layer is' : `${open} layers are`} waiting for volumes`
         : '';
   return {
     done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : temporarySourceNote}${lacking}`,

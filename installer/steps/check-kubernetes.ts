@@ -6,8 +6,10 @@ import {
   type KubeObject,
   nodeReadiness,
 } from '../../cluster/index.ts';
+import { faultFrom } from '../../core/fault.ts';
 import { blocked, done, type Step, type Verdict } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { isRefused } from '../../core/values/is-refused.ts';
 import { minutes } from '../../core/values/millis.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 
@@ -19,7 +21,12 @@ export function checkApi({ kube, after }: { kube: UseKube; after: readonly strin
     after,
     timeout: minutes(15),
     check: (_past, signal) =>
-      kube(async (client) => ((await client.readyz(signal)) ? done : blocked('reachable but not ready'))),
+      kube(async (client) => ((await client.readyz(signal)) ? done : blocked('reachable but not ready'))).catch(
+        (thrown: unknown) => {
+          if (isRefused(faultFrom(thrown))) return blocked('kube-apiserver is not listening yet');
+          throw thrown;
+        },
+      ),
   };
 }
 

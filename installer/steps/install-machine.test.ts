@@ -198,7 +198,7 @@ describe('installMachine', () => {
     const unheard = step(configured);
     unheard.fallsSilent();
     expect(await unheard.check(begun)).toMatchObject({
-      reason: expect.stringMatching(/^config applied; unreachable \(installing or rebooting\): /) as string,
+      reason: expect.stringMatching(/^config applied; installing or rebooting: /) as string,
     });
     await expect(unheard.check(never)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });

@@ -70,7 +70,7 @@ export function installMachine(options: InstallMachine): Step {
     blocked(
       progress.heard.isInstalled
         ? `installed; rebooting from disk: ${message}`
-        : `config applied; unreachable (installing or rebooting): ${message}`,
+        : `config applied; installing or rebooting: ${message}`,
     );
 
   const checkInMaintenance = async (

@@ -31,6 +31,7 @@ export const installFailed = defineFault<{
     `The install failed, and the disk ${disk} may be partly written. The other machines continue.${lastWords.length === 0 ? '' : ` Last log lines:${lastWords.map((line) => `\n    ${line}`).join('')}`}`,
   remedy: ({ name, meta }) =>
     `Check the console of ${name} for the installer's last messages (image, disk, firmware). ${meta === undefined ? `Then run the same command with --retry install/${name}` : `The installer started writing ${meta}, which prevents another install: clear it with rackwright wipe ${name} RACKFILE, then run the same command again.`}`,
+  retry: ({ name, meta }) => (meta === undefined ? `install/${name}` : undefined),
 });
 
 export const wrongSystemDisk = defineFault<{ name: string; expected: string; actual: string }>(

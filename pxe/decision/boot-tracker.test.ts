@@ -30,7 +30,13 @@ describe('BootTracker', () => {
     const { register, events } = registerWith({ kind: 'hold', reason: 'not in the rack file' });
     register.decide(pxeClient);
     expect(events).toEqual([
-      { type: 'boot.decided', mac: pxeClient.mac, firmware: 'uefi-pxe', decision: 'hold: not in the rack file' },
+      {
+        type: 'boot.decided',
+        mac: pxeClient.mac,
+        firmware: 'uefi-pxe',
+        decision: 'hold: not in the rack file',
+        isHeld: true,
+      },
     ]);
   });
 

@@ -69,6 +69,7 @@ export class BootTracker {
         ...(decision.machine === undefined ? {} : { machine: decision.machine }),
         firmware: client.firmware,
         decision: decision.kind === 'hold' ? `hold: ${decision.reason}` : decision.kind,
+        ...(decision.kind === 'hold' ? { isHeld: true } : {}),
       });
     }
     if (seen !== undefined) {

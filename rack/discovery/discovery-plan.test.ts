@@ -84,6 +84,14 @@ describe('discoveryPlan', () => {
   });
 
   it.each([
+    ['connect ECONNREFUSED 10.0.0.11:50000', 'has address 10.0.0.11'],
+    ['connect EHOSTUNREACH 10.0.0.11:50000', 'connect EHOSTUNREACH 10.0.0.11:50000'],
+  ])('takes only a refused connection for a machine that is booting: %s', async (message, reason) => {
+    const atOwnAddress = { code: 'talos/unreachable', message };
+    expect(await discoverWith({ atOwnAddress }, { address: '10.0.0.11' })).toEqual({ kind: 'blocked', reason });
+  });
+
+  it.each([
     ['talos/unreachable', /power it on/],
     ['talos/refused', /^read failed$/],
   ])('picks the reason for an unseen machine by the fault code %s, not by its text', async (code, reason) => {

@@ -2,6 +2,7 @@ import type { SourceLocation } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import { blocked, done, type Plan, type Verdict } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { isRefused } from '../../core/values/is-refused.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { invalidRackFileFault } from '../file/parse-rack-file.ts';
 import { explainDiskMismatch, renderDiskSelector } from '../machines/explain-disk-mismatch.ts';
@@ -72,7 +73,11 @@ function checkDiscovered(
   if (resolution.kind === 'held') return blocked(`held: ${resolution.reason}`);
   const { talos, boot, address, addresses = [] } = resolution.machine;
   if (talos === undefined) {
-    if (address !== undefined) return blocked(lastFailure(address)?.message ?? `has address ${address}`);
+    if (address !== undefined) {
+      const failure = lastFailure(address);
+      const isBooting = failure === undefined || isRefused(failure);
+      return blocked(isBooting ? `has address ${address}` : failure.message);
+    }
     return blocked(boot?.offered === undefined ? 'firmware requested a boot file' : `was offered ${boot.offered}`);
   }
   if (talos.mode === 'configured') return done;

@@ -65,6 +65,14 @@ describe('renderStarter', () => {
     ]);
   });
 
+  it.each([
+    [5, true],
+    [6, false],
+  ])('states whether control planes run workloads: with %i machines, %s', (count, isScheduled) => {
+    const text = starter(...Array.from({ length: count }, (_, at) => machine(at + 1, disk('a'))));
+    expect(text).toContain(`\n  scheduleOnControlPlanes: ${isScheduled}\n`);
+  });
+
   it('is valid immediately if the operator supplied all values up front', () => {
     const machines = [machine(1, disk('a'))];
     const said = { interfaceName: 'eno1', vip: '10.0.0.10', fluxUrl: 'oci://registry.lab/fleet' };

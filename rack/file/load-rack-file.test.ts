@@ -98,7 +98,7 @@ describe('loadRackFile', () => {
     const fault = await refusalOf(rack(), { '/rack/all.yaml': patch });
     expect(fault.places[0]).toEqual({ file: 'all.yaml', ...place });
     expect(fault.message).toMatch(says);
-    expect(fault.message).toContain(`all.yaml, line ${place.line}, column ${place.column}`);
+    expect(fault.message).toContain(`all.yaml:${place.line}:${place.column}`);
   });
 
   it('locates an error in an inline patch, written as a mapping or as a string', async () => {

@@ -52,10 +52,8 @@ export function parseRackDocument(document: RackDocument): RackFile {
  */
 export function invalidRackFileFault(file: string, problems: readonly { place: SourceLocation; message: string }[]) {
   const lines = problems.map(({ place, message }) => {
-    const elsewhere = place.file === file ? '' : `${place.file}, `;
-    const where =
-      place.line === undefined ? elsewhere : `${elsewhere}line ${place.line}, column ${place.column ?? 1}: `;
-    return `${where}${place.path === '' ? '' : `${place.path}: `}${message}`;
+    const position = [place.file, place.line, place.column].filter((part) => part !== undefined).join(':');
+    return `${position}${place.path === '' ? '' : ` ${place.path}`}: ${message}`;
   });
   return rackFileInvalid({ file, problems: lines }, { places: problems.map(({ place }) => place) });
 }

@@ -81,7 +81,7 @@ describe('storage pools in a rack file', () => {
   });
 
   it.each<[RegExp, ...Parameters<typeof parse>]>([
-    [/line 21.*storage\[0\]\.kind: unknown value; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
+    [/rack.yaml:21:.*storage\[0\]\.kind: unknown value; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
     [/storage\[0\]\.disks\.modell: unknown key/, '{ disks: { modell: X } }'],
     [/storage\[0\]\.disks: is missing/, '{ name: fast }'],
     [/storage\[0\]\.serial: must be a string/, '{ serial: 7 }'],

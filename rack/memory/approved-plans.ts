@@ -1,6 +1,7 @@
 import type { JournalEntry } from '../../core/journal/journal.ts';
 import type { Memory } from '../../core/plan/step.ts';
 import type { DiskId } from '../machines/matching/resolve-disk.ts';
+import { installStepId } from './machine-history.ts';
 
 /** A disk that the operator approved for writing. */
 export interface ApprovedDisk {
@@ -41,6 +42,8 @@ export function approvedDisks(
 
 /** A maintenance-mode certificate that a machine's config may be sent to. */
 export interface ApprovedCertificate {
+  /** The approved install has completed, so a later install is expected to present another certificate. */
+  readonly wasInstalled?: true;
   readonly fingerprint: string;
   /** `prompt` means that an operator reviewed the plan interactively. */
   readonly by: string;
@@ -52,6 +55,11 @@ export function approvedCertificates(
 ): ReadonlyMap<string, ApprovedCertificate> {
   const approved = new Map<string, ApprovedCertificate>();
   for (const { record } of entries) {
+    if (record.type === 'step.confirmed') {
+      const name = record.step.slice(record.step.indexOf('/') + 1);
+      const used = record.step === installStepId(name) ? approved.get(name) : undefined;
+      if (used !== undefined) approved.set(name, { ...used, wasInstalled: true });
+    }
     if (record.type !== 'plan.approved') continue;
     for (const [name, fingerprint] of Object.entries(record.certificates ?? {}))
       approved.set(name, { fingerprint, by: record.by });

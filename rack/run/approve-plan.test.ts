@@ -148,6 +148,16 @@ describe('approvePlan', () => {
     expect(told).toEqual([expect.stringMatching(/^cp-1 presented a different certificate/)]);
   });
 
+  it('prompts without a warning for the certificate of a machine that replaces an installed one', async () => {
+    const { approve, asked, told, journal } = await desk({}, 'yes');
+    const shows = (fingerprint: string): PlanView => ({ ...view, machines: [{ ...planned, fingerprint }] });
+    await approve(blank, shows('X'));
+    await journal.append({ type: 'step.started', step: 'install/cp-1' });
+    await journal.append({ type: 'step.confirmed', step: 'install/cp-1' });
+    await approve(blank, shows('Y'));
+    expect([asked.length, told]).toEqual([2, []]);
+  });
+
   it('does not accept --yes as a certificate comparison for control planes', async () => {
     const { approve, journal } = await desk({ yes: true });
     const claimed: PlannedMachine = { ...planned, fingerprint: 'X', known: { kind: 'claimed', because: 'it says so' } };

@@ -100,7 +100,7 @@ export function newCertificates(
   );
   return {
     fingerprints: Object.fromEntries(fresh.map(({ name, fingerprint }) => [name, fingerprint])),
-    changed: fresh.flatMap(({ name }) => (approved.has(name) ? [name] : [])),
+    changed: fresh.flatMap(({ name }) => (approved.has(name) && !approved.get(name)?.wasInstalled ? [name] : [])),
     claimed: fresh.flatMap(({ name, isClaimed }) => (isClaimed ? [name] : [])),
   };
 }

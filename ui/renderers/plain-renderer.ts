@@ -1,24 +1,33 @@
 import { renderPlan } from '../reports/render-plan.ts';
 import { describeEvent } from '../run/describe-event.ts';
 import { foldView } from '../run/fold-view.ts';
+import { isDetail } from '../run/is-detail.ts';
 import { emptyView } from '../run/run-view.ts';
 import { confirmPlan } from './confirm-plan.ts';
-import { renderPlain } from './render-plain.ts';
+import { PendingWaits } from './pending-waits.ts';
+import { renderPlain, renderPlainLine } from './render-plain.ts';
 import type { Renderer, RendererOptions } from './renderer.ts';
 import { openSink } from './sink.ts';
 
-/** Prints one line per notable event to stdout, or to stderr for a fault. */
-export function createPlainRenderer(options: Pick<RendererOptions, 'out' | 'err' | 'input' | 'isUtf8'>): Renderer {
-  const { out, input } = options;
+/** Prints what changed and what is waited for to stdout, and faults to stderr. If verbose, prints every event at once. */
+export function createPlainRenderer(
+  options: Pick<RendererOptions, 'out' | 'err' | 'input' | 'isUtf8' | 'clock' | 'isVerbose'>,
+): Renderer {
+  const { out, input, clock, isVerbose = false } = options;
   const lines = openSink(out);
   const faults = openSink(options.err);
   let view = emptyView;
   let isClosed = false;
+  let latestAt = '';
+  const waits = new PendingWaits(clock, (text) => lines.write(`${renderPlainLine(latestAt, 'wait', text, options)}\n`));
   return {
     show: (event) => {
       if (isClosed) return;
-      const line = renderPlain(event, view, options);
-      const isFault = describeEvent(event, view)?.isFault === true;
+      latestAt = event.at;
+      if (!isVerbose) waits.note(event);
+      const isShown = isVerbose || (event.type !== 'step.waiting' && !isDetail(event, view));
+      const line = isShown ? renderPlain(event, view, options) : undefined;
+      const isFault = line !== undefined && describeEvent(event, view)?.isFault === true;
       if (line !== undefined) (isFault ? faults : lines).write(`${line}\n`);
       view = foldView(view, event);
     },
@@ -29,6 +38,7 @@ export function createPlainRenderer(options: Pick<RendererOptions, 'out' | 'err'
     },
     close: async () => {
       isClosed = true;
+      waits.flush();
       await Promise.all([lines.flush(), faults.flush()]);
     },
   };

@@ -19,7 +19,11 @@ export function renderPlain(
   const described = describeEvent(event, before);
   if (described === undefined) return undefined;
   const [first, ...more] = described.lines;
-  const head = `${renderInstant(event.at)} ${described.word.padEnd(wordWidth)}${printable(first, look)}`;
+  const head = renderPlainLine(event.at, described.word, first, look);
   const indent = event.type === 'plan.proposed' ? '' : '    ';
   return [head, ...more.map((line) => (indent + printable(line, look)).trimEnd())].join('\n');
 }
+
+/** Renders one line: timestamp, label and text. */
+export const renderPlainLine = (at: string, word: string, text: string, look: { readonly isUtf8: boolean }): string =>
+  `${renderInstant(at)} ${word.padEnd(wordWidth)}${printable(text, look)}`;

@@ -21,6 +21,8 @@ export interface RendererOptions extends TerminalStyle {
   readonly err: OutputStream;
   readonly input: InputStream;
   readonly clock: Clock;
+  /** Plain output also shows details, and every wait as soon as it starts. */
+  readonly isVerbose?: boolean;
   /**
    * Handles Ctrl-C in raw mode, where the terminal sends no signal. If omitted, no keys are read: there is no keyboard,
    * or this process must not read from it.

@@ -105,9 +105,8 @@ describe('the TUI renderer', () => {
           !! DESTROYS existing data: gpt, ext4 on sda2, lvm2-pv on sda3
 
       Steps (each starts when its dependencies are done):
-        1. cp-1: Install Talos
-        2. node-1: Install Talos
-        3. Bootstrap etcd
+        1. cp-1, node-1: Install Talos
+        2. Bootstrap etcd
 
       2 disks will be written.
       !! DATA WILL BE LOST on 1 disk:
@@ -115,13 +114,13 @@ describe('the TUI renderer', () => {
       10:00:08 approved plan 3f9c2a10b7d8
       10:00:00 done     cp-1: Install Talos (0s)
       rack-7   up: 1 of 3 steps in 32s
-          NAME               DONE   STEP            ELAPSED
+          NAME               DONE   STEP                  ELAPSED
       > = 52:54:00:00:00:09         held
             10.0.0.109: not in the rack file
         @ eth1                      serving boots
             at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB
-        . rack-7             0/1    Bootstrap etcd
-        o node-1             0/1    Install Talos
+        . rack-7             0/1    next: Bootstrap etcd
+        o node-1             0/1    next: Install Talos
         + cp-1               1/1    done"
     `);
     await face.close();
@@ -335,7 +334,7 @@ describe('the prompt', () => {
     input.write('n\n');
     expect(await answer).toBe('no');
     await drawn;
-    expect(terminal.text).toMatch(/~ cp-1 +0\/1 +Install Talos/);
+    expect(terminal.text).toMatch(/~ cp-1 +0\/1 +next: Install Talos/);
     await face.close();
   });
 

@@ -25,9 +25,8 @@ describe('renderPlan', () => {
           !! DESTROYS existing data: gpt, ext4 on sda2, lvm2-pv on sda3
 
       Steps (each starts when its dependencies are done):
-        1. cp-1: Install Talos
-        2. node-1: Install Talos
-        3. Bootstrap etcd
+        1. cp-1, node-1: Install Talos
+        2. Bootstrap etcd
 
       2 disks will be written.
       !! DATA WILL BE LOST on 1 disk:

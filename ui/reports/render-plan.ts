@@ -9,10 +9,12 @@ import {
   type PlanView,
 } from '../../core/plan/plan-view.ts';
 import { plural } from '../../core/values/plural.ts';
-import { stepName } from '../run/step-name.ts';
+import { anyMachine, withMachines } from '../run/group-by-machine.ts';
 import { wrapText } from '../text/fit-text.ts';
 import { printable } from '../text/printable.ts';
 import { renderBytes } from '../text/render-bytes.ts';
+import { groupSteps, type StepGroup } from './group-steps.ts';
+import { isVersionChange, renderVersionChanges } from './render-version-changes.ts';
 
 /** Fits an 80-column terminal with room for the cursor. */
 const width = 79;
@@ -28,6 +30,7 @@ export function renderPlan(plan: PlanView): string {
     `Plan ${plan.digest.slice(0, 12)} for ${clean(plan.rack)}`,
     '',
     ...plan.machines.flatMap((machine) => machineLines(machine, plan.checks ?? [])),
+    ...versionLines(plan),
     ...rackCheckLines(plan),
     stepsTitle(plan),
     ...stepLines(plan.steps),
@@ -48,6 +51,7 @@ const disksWithLoss = (plan: PlanView) =>
   );
 
 function machineLines(machine: PlannedMachine, checks: readonly CheckResult[]): string[] {
+  if (changesOnlyVersions(machine) && !checks.some((check) => check.machine === machine.name)) return [];
   const known = [machine.uuid === undefined ? [] : [`uuid ${machine.uuid}`], machine.macs.map((mac) => `mac ${mac}`)];
   const move = machine.from === machine.address ? machine.address : `${machine.from} -> ${machine.address}`;
   return [
@@ -60,6 +64,20 @@ function machineLines(machine: PlannedMachine, checks: readonly CheckResult[]): 
     ...changeLines(machine.changes),
     '',
   ];
+}
+
+const identifyingFields = ['name', 'role', 'from', 'address', 'uuid', 'macs'];
+
+/** Such a machine needs no section of its own: `versionLines` names it. */
+function changesOnlyVersions(machine: PlannedMachine): boolean {
+  const { changes = [] } = machine;
+  const hasMore = Object.keys(machine).some((field) => !identifyingFields.includes(field) && field !== 'changes');
+  return changes.length > 0 && changes.every(isVersionChange) && machine.from === machine.address && !hasMore;
+}
+
+function versionLines({ machines }: PlanView): string[] {
+  const lines = renderVersionChanges(machines).flatMap((line) => wrapped(line));
+  return lines.length === 0 ? [] : [...lines, ''];
 }
 
 function verificationLine({ kind, because }: MachineProof): string {
@@ -151,12 +169,26 @@ const stepsTitle = ({ estimatedMinutes = 0 }: PlanView): string =>
     : `Steps (each starts when its dependencies are done; estimate: ${plural(estimatedMinutes, 'minute')}):`;
 
 function stepLines(steps: readonly PlannedStep[]): string[] {
-  const digits = String(steps.length).length + 1;
-  return steps.flatMap((step, index) => {
+  const groups = groupSteps(steps);
+  const digits = String(groups.length).length + 1;
+  return groups.flatMap((group, index) => {
     const head = `  ${`${index + 1}.`.padStart(digits)} `;
-    const lines = wrapText(clean(stepName(step)), width, ' '.repeat(head.length));
-    return lines.map((line, at) => (at === 0 ? head + line.trimStart() : line));
+    const indent = ' '.repeat(head.length);
+    const [title = '', ...below] = groupTitles(group);
+    const lines = wrapText(clean(title), width, indent);
+    return [
+      ...lines.map((line, at) => (at === 0 ? head + line.trimStart() : line)),
+      ...below.flatMap((one) => wrapped(one, `${indent}  `)),
+    ];
   });
+}
+
+function groupTitles({ titles, machines, isSequential }: StepGroup): readonly string[] {
+  if (machines.length === 0) return titles;
+  const pace = isSequential ? ', one at a time' : '';
+  const [only = '', ...more] = titles;
+  if (more.length === 0) return [withMachines(only, machines) + pace];
+  return [`For each ${anyMachine} of ${machines.join(', ')}${pace}:`, ...titles];
 }
 
 /** Lists each gate once, with the number of steps that it guards. */

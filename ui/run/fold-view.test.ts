@@ -70,7 +70,8 @@ describe('foldView', () => {
       mac: macOf(1),
       machine: 'cp-1',
       firmware: 'bios-pxe',
-      decision: 'hold: no boot file',
+      decision: 'no boot file',
+      isHeld: true,
     };
     expect(viewAfter(started, held).machines[0]?.stage).toBe('held');
   });

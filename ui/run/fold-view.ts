@@ -129,7 +129,7 @@ function foldDecision(view: RunView, event: EventOf<'boot.decided'>): RunView {
   }
   return {
     ...changeMachine(view, machine, {
-      stage: decision.startsWith('hold') ? 'held' : 'booting',
+      stage: event.isHeld ? 'held' : 'booting',
       boot: { mac, firmware, decision },
     }),
     strangers: view.strangers.filter((stranger) => stranger.mac !== mac),

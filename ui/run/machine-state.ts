@@ -26,6 +26,7 @@ export const machineStates = {
   working: { word: 'working', glyph: '◐', ascii: '*', tone: 'busy' },
   running: { word: 'running', glyph: '●', ascii: '@', tone: 'busy' },
   'not seen': { word: 'not seen', glyph: '·', ascii: '.', tone: 'quiet' },
+  pending: { word: 'pending', glyph: '·', ascii: '.', tone: 'quiet' },
   ready: { word: 'ready', glyph: '✓', ascii: '+', tone: 'good' },
 } as const satisfies Record<string, MachineState>;
 

@@ -17,8 +17,8 @@ describe('the lanes of a run', () => {
       '* cp-1 0/1 Install Talos: the installer writes /dev/nvme0n1',
       '= 52:54:00:00:00:09 held: 10.0.0.109: not in the rack file',
       '@ eth1 serving boots: at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB',
-      '. rack-7 0/1 Bootstrap etcd: ',
-      'o node-1 0/1 Install Talos: ',
+      '. rack-7 0/1 next: Bootstrap etcd: ',
+      'o node-1 0/1 next: Install Talos: ',
     ]);
   });
 
@@ -41,9 +41,17 @@ describe('the lanes of a run', () => {
     expect(lanes.at(-1)).toBe('+ cp-1 1/1 done: ');
   });
 
+  it('do not mark a step as running because its machine runs', () => {
+    const plan = { ...samplePlan, steps: samplePlan.steps.slice(0, 1) };
+    const seen: Event = { type: 'machine.observed', machine: 'cp-1', address: '10.0.0.11', stage: 'running' };
+    expect(show(viewAfter(started, seen, { type: 'plan.proposed', plan }))).toEqual([
+      '. cp-1 0/1 next: Install Talos: ',
+    ]);
+  });
+
   it('omit machines without steps in the plan', () => {
     const plan = { ...samplePlan, steps: samplePlan.steps.slice(0, 1) };
-    expect(show(viewAfter(started, { type: 'plan.proposed', plan }))).toEqual(['. cp-1 0/1 Install Talos: ']);
+    expect(show(viewAfter(started, { type: 'plan.proposed', plan }))).toEqual(['. cp-1 0/1 next: Install Talos: ']);
   });
 
   it('estimate the remaining time from step estimates minus elapsed time', () => {

@@ -82,7 +82,7 @@ const statesOfSteps = {
   running: machineStates.working,
   waiting: machineStates.working,
   held: machineStates.held,
-  planned: machineStates['not seen'],
+  planned: machineStates.pending,
   done: machineStates.ready,
 } as const satisfies Record<StepStatus, MachineState>;
 
@@ -100,7 +100,7 @@ function laneOfSteps(
     name,
     state: statesOfSteps[step?.status ?? 'done'],
     done: { count, of: steps.length },
-    does: step?.title ?? 'done',
+    does: step === undefined ? 'done' : `${step.status === 'planned' ? 'next: ' : ''}${step.title}`,
     ...(step !== undefined && isActive(step) ? { active: step } : {}),
     ...(left === 0 ? {} : { left: millis(left) }),
     why: step?.fault?.title ?? step?.reason ?? '',
@@ -114,9 +114,11 @@ function leftOf(step: StepView, estimate: Millis, now: Millis): number {
   return Math.max(0, estimate - (now - (stepStartTime(step) ?? now)));
 }
 
-/** A machine with an active step is shown as working even if it has not been seen. */
-const stateWith = ({ active }: Lane, state: MachineState): MachineState =>
-  active !== undefined && state === machineStates['not seen'] ? machineStates.working : state;
+/** Shows the machine's state if it is notable, and otherwise that of its step, such as pending or working. */
+function stateWith({ state: ofStep }: Lane, ofMachine: MachineState): MachineState {
+  const isIdle = ofMachine === machineStates['not seen'] || ofMachine === machineStates.running;
+  return isIdle ? ofStep : ofMachine;
+}
 
 /** The lane of a machine without steps shows its boot progress, or why the boot has stalled. */
 function laneOfMachine(machine: MachineView, view: RunView, now: Millis): Lane {

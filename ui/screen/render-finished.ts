@@ -1,5 +1,6 @@
 import type { StampedEvent } from '../../core/event.ts';
 import { describeEvent } from '../run/describe-event.ts';
+import { isDetail } from '../run/is-detail.ts';
 import type { RunView } from '../run/run-view.ts';
 import { wrapText } from '../text/fit-text.ts';
 import { printable } from '../text/printable.ts';
@@ -17,7 +18,7 @@ export function renderFinished(
   { width, ...look }: TerminalStyle & { readonly width: number },
 ): Segment[] {
   const described = describeEvent(event, before);
-  if (described === undefined || described.isPassing) return [];
+  if (described === undefined || described.isPassing || isDetail(event, before)) return [];
   const head = `${renderTimeOfDay(event.at)} ${described.word.padEnd(9)}`;
   const lines = described.lines.map((line) => printable(line, look));
   // A plan is already laid out, and its indentation is meaningful.

@@ -13,6 +13,7 @@ const resetFailed = defineFault<{ name: string; stage: string }>('installer/rese
   title: ({ name, stage }) => `${name} rebooted after the reset request, but still runs from its disk (${stage})`,
   state: () => 'Its disk was not wiped. It has already been removed from etcd and Kubernetes.',
   remedy: ({ name }) => `Check its log (talosctl dmesg), then run the same command with --retry reset/${name}`,
+  retry: ({ name }) => resetStepId(name),
 });
 
 const systemDiskChanged = defineFault<{ name: string; approved: string; now: string }>(

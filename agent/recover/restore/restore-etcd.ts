@@ -12,6 +12,7 @@ const restoreStartedElsewhere = defineFault<{ told: string; name: string }>('age
   state: ({ told, name }) => `No restore was started on ${name}: if ${told} came back, there would be two clusters.`,
   remedy: ({ told }) =>
     `Bring ${told} back and run the same command again; or power it off permanently and add --retry ${restoreStepId}.`,
+  retry: () => restoreStepId,
 });
 
 export interface RestoreEtcd {

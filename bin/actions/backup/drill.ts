@@ -1,5 +1,6 @@
 import { drillRestore, type LastDrill } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { plural } from '../../../core/values/plural.ts';
 import { readIdentities } from '../../../rack/index.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
@@ -35,6 +36,6 @@ export const drill = (rackPath: string, flags: DrillFlags, world: World): Promis
 function describe({ backup, takenAt, revision, by, keys, onlyRead }: LastDrill): readonly string[] {
   const what = `${backup}, taken at ${takenAt}`;
   return onlyRead === undefined
-    ? [`Restore test passed: ${by} started from ${what}: revision ${revision}, ${keys} keys`]
+    ? [`Restore test passed: ${by} started from ${what}: revision ${revision}, ${plural(keys ?? 0, 'key')}`]
     : [`Verified ${what}: revision ${revision}`, `The backup was not restored into etcd: ${onlyRead}.`];
 }

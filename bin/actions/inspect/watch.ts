@@ -57,7 +57,7 @@ export function exitCodeOf({ run, isRackBusy }: Pick<RackFacts, 'run' | 'isRackB
 async function follow({ rackFile, stateDirectory }: LoadedRack, flags: WatchFlags, world: World): Promise<ExitCode> {
   const { clock, env, files, out, err, input } = world;
   const choice = chooseRenderer({ isTty: out.isTTY === true, output: flags.output, noTui: !flags.tui, env });
-  const renderer = createRenderer({ ...choice, out, err, input, clock });
+  const renderer = createRenderer({ ...choice, out, err, input, clock, isVerbose: world.talk.verbose === true });
   const interrupts = handleInterrupts(world, () => undefined);
   let last: StampedEvent | undefined;
   let command: string | undefined;

@@ -66,14 +66,14 @@ describe('rackwright storage status', () => {
 
   it('reports that LINSTOR is missing instead of reporting healthy', async () => {
     expect(await run()).toMatchObject({
-      exitCode: 4,
+      exitCode: 1,
       out: '',
       err: expect.stringContaining('agent/no-linstor') as string,
     });
     await object('Service', { spec: { ports: [{ port: 3370 }] } });
     expect(await run()).toMatchObject({ exitCode: 1, err: expect.stringContaining('no endpoints') as string });
     await linstorSays('view-resources-fresh', 'nodes-empty');
-    expect(await run()).toMatchObject({ exitCode: 4, out: '' });
+    expect(await run()).toMatchObject({ exitCode: 1, out: '' });
   });
 
   it('shows in the TUI immediately, with the resync rate from the second poll on', async () => {

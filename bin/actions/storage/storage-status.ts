@@ -1,5 +1,5 @@
 import { readStorageReport, type SecondSample, type StorageLine } from '../../../agent/index.ts';
-import type { ExitCode } from '../../../core/fault.ts';
+import { type ExitCode, Fault, viewOf } from '../../../core/fault.ts';
 import { type Millis, renderDuration, seconds } from '../../../core/values/millis.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { renderBytes } from '../../../ui/index.ts';
@@ -22,10 +22,16 @@ export const storageStatus = (
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const listing = await listStorage(path, world, place, { clock: world.clock, over });
+    const listing = await listStorage(path, world, place, { clock: world.clock, over }).catch(asFailure);
     await printListing(listing, output, world);
     return listing.items.some(hasStorageProblem) ? 2 : 0;
   });
+
+/** A cluster without LINSTOR is not invalid input to a command that only reads. */
+function asFailure(thrown: unknown): never {
+  if (!(thrown instanceof Fault) || thrown.code !== 'agent/no-linstor') throw thrown;
+  throw new Fault({ ...viewOf(thrown), kind: thrown.kind, exitCode: 1 });
+}
 
 export const hasStorageProblem = ({ troubles }: StorageLine): boolean => troubles.length > 0;
 

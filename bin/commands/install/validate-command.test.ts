@@ -21,5 +21,6 @@ describe('rackwright validate', () => {
   it('reports the location of an error and exits with 4', async () => {
     const { exitCode, err } = await run(rackFile.replace('kind: Rack', 'kind: Rock'));
     expect([exitCode, err]).toEqual([4, expect.stringMatching(/rack\.yaml:\d+:\d+ kind/)]);
+    expect(err.match(/rack\.yaml:\d+:\d+ kind/g)).toHaveLength(1);
   });
 });

@@ -62,7 +62,7 @@ export async function runRackCommand(
   const isPlain = !flags.tui || talk.quiet === true || talk.verbose === true;
   const choice = chooseRenderer({ isTty: out.isTTY === true, output: flags.output, noTui: isPlain, env });
   const onInterrupt = choice.kind === 'screen' && input.isTTY === true ? await world.interruptKey() : undefined;
-  const renderer = createRenderer({ ...choice, out, err, input, clock, onInterrupt });
+  const renderer = createRenderer({ ...choice, out, err, input, clock, onInterrupt, isVerbose: talk.verbose === true });
   const metrics = createMetrics();
   const inFlight = new Set<string>();
   const early: StampedEvent[] = [];

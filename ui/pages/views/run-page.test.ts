@@ -47,8 +47,8 @@ describe('a run that was killed', () => {
 
 describe('a finished run', () => {
   const ended: Event = { type: 'run.finished', outcome: '1 machine failed', exitCode: 1 };
-  const failedWith = (remedy: string) =>
-    after({ type: 'step.failed', ...step, fault: { ...sampleFault, remedy } }, ended);
+  const failedWith = (remedy: string, more: { retry?: string } = {}) =>
+    after({ type: 'step.failed', ...step, fault: { ...sampleFault, remedy, ...more } }, ended);
 
   it('proposes its next command on Enter', () => {
     const facts = after({ ...ended, next: 'rackwright upgrade rack.yaml -y' });
@@ -56,8 +56,8 @@ describe('a finished run', () => {
   });
 
   it('proposes --retry for a non-idempotent step, with a caution', () => {
-    const remedy = 'Look at the machine. If it is safe to do it again, run the same command with --retry install/cp-1.';
-    const { proposal } = press({ text: 't' }, failedWith(remedy), 'cp-1');
+    const remedy = 'Check the machine before you repeat the step.';
+    const { proposal } = press({ text: 't' }, failedWith(remedy, { retry: 'install/cp-1' }), 'cp-1');
     expect(proposal?.words).toEqual([...asking, '--retry', 'install/cp-1']);
     expect(proposal?.caution).toContain(remedy);
   });

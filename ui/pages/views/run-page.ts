@@ -53,15 +53,11 @@ function resumeRows({ command, outcome }: RunView): readonly PageRow[] {
   return [{ id: '/next', cells, ...(next === '' ? {} : { next }) }];
 }
 
-/**
- * Builds the retry command. A non-idempotent step names the required `--retry` in its remedy; other steps only need a
- * rerun.
- */
+/** Builds the retry command. A non-idempotent step needs `--retry`; other steps only need a rerun. */
 function retryOf({ fault }: Lane, { command }: RunView): Pick<PageRow, 'retry'> {
   const again = fault === undefined ? undefined : stripApprovals(command);
   if (fault === undefined || again === undefined) return {};
-  const [, step] = /--retry (\S*[^\s.,;])/.exec(fault.remedy) ?? [];
-  const words = [...again, ...(step === undefined ? [] : ['--retry', step])];
+  const words = [...again, ...(fault.retry === undefined ? [] : ['--retry', fault.retry])];
   return { retry: { words, caution: `${fault.state} ${fault.remedy}` } };
 }
 

@@ -17,6 +17,7 @@ const fellBack = defineFault<{ name: string; runs: string; wanted: string }>('ag
     'The new version did not come up. The upgrade is not retried automatically, because that could delete the running image. The remaining machines were not changed.',
   remedy: ({ name }) =>
     `Find the cause in the saved log and on the console, fix it, then run the same command with --retry ${upgradeStepId(name)}`,
+  retry: ({ name }) => upgradeStepId(name),
 });
 
 const notBack = defineFault<{ name: string; wanted: string; last: string }>('agent/not-back', {
