@@ -41,6 +41,8 @@ export class Fault extends Error {
   readonly remedy: string;
   readonly retry: string | undefined;
   readonly places: readonly SourceLocation[];
+  /** No response arrived in time. Unlike a refusal, this says nothing about the state of the other side. */
+  readonly isTimeout: boolean;
 
   constructor(fields: {
     code: string;
@@ -52,6 +54,7 @@ export class Fault extends Error {
     retry?: string | undefined;
     places: readonly SourceLocation[];
     cause?: unknown;
+    isTimeout?: boolean;
   }) {
     super(fields.title, fields.cause === undefined ? undefined : { cause: fields.cause });
     this.code = fields.code;
@@ -61,6 +64,7 @@ export class Fault extends Error {
     this.remedy = fields.remedy;
     this.retry = fields.retry;
     this.places = fields.places;
+    this.isTimeout = fields.isTimeout ?? false;
   }
 }
 
@@ -86,7 +90,10 @@ const defined = new Set<string>();
 export function defineFault<Details>(code: string, definition: FaultDefinition<Details>) {
   if (defined.has(code)) throw new Error(`fault ${code} is defined twice`);
   defined.add(code);
-  return (details: Details, more: { cause?: unknown; places?: readonly SourceLocation[] } = {}): Fault =>
+  return (
+    details: Details,
+    more: { cause?: unknown; places?: readonly SourceLocation[]; isTimeout?: boolean } = {},
+  ): Fault =>
     new Fault({
       code,
       kind: definition.kind,
@@ -96,6 +103,7 @@ export function defineFault<Details>(code: string, definition: FaultDefinition<D
       remedy: definition.remedy(details),
       retry: definition.retry?.(details),
       places: more.places ?? [],
+      isTimeout: more.isTimeout ?? false,
       ...(more.cause === undefined ? {} : { cause: more.cause }),
     });
 }

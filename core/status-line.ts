@@ -27,6 +27,12 @@ export interface StatusLine {
   readonly part: ClusterPart;
   /** The kind of problem, such as `etcd-majority-lost`, or `summary`. For scripts; released values never change. */
   readonly kind: string;
+  /** Distinguishes problems of one kind: the name of a machine, etcd member, certificate or step. */
+  readonly subject?: string;
+  /** The machines that the problem is about. */
+  readonly machines?: readonly string[];
+  /** A query failed or timed out, so other problems of this part, or of these machines, may be hidden. */
+  readonly isUnknown?: true;
   /** One sentence. */
   readonly says: string;
   /** The command to run next; absent if there is nothing to do. */

@@ -1,4 +1,5 @@
 import type { Clock } from '../core/ports.ts';
+import type { ResponseDelay } from './api/response-delay.ts';
 import { showBootMenu } from './bmc/boot-menu.ts';
 import { serialConsole } from './bmc/serial-console.ts';
 import type { ClusterFabric } from './cluster-fabric.ts';
@@ -89,6 +90,11 @@ export class SimMachine {
   ail(ailment: InjectedFailure): void {
     if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
     injectedFailures[ailment](this.#node);
+  }
+
+  delayResponses(delay: ResponseDelay | undefined): void {
+    if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
+    this.#node.responseDelay = delay;
   }
 
   /** Boot order: network, then disk, then start over. */

@@ -1,5 +1,6 @@
 import { createServer } from 'node:net';
 import type { Clock } from '../core/ports.ts';
+import type { ResponseDelay } from './api/response-delay.ts';
 import { serveBmc } from './bmc/serve-bmc.ts';
 import { ClusterFabric } from './cluster-fabric.ts';
 import type { SimDisk } from './disk/sim-disk.ts';
@@ -26,6 +27,8 @@ export interface SimRack {
     /** Freezes the machine: it is powered on but unreachable. */
     hang(): Promise<void>;
     ail(ailment: InjectedFailure): void;
+    /** Slows down its Talos API until it reboots. `undefined` restores its speed. */
+    delayResponses(delay: ResponseDelay | undefined): void;
   };
   /** Stops or restarts all Kubernetes API servers, leaving etcd running. Resolves when the change has taken effect. */
   setKubernetes(state: 'up' | 'down'): Promise<void>;
@@ -109,6 +112,7 @@ export async function startRack(
         powerOff: () => found.powerOff(),
         hang: () => found.hang(),
         ail: (ailment) => found.ail(ailment),
+        delayResponses: (delay) => found.delayResponses(delay),
       };
     },
     setKubernetes: (state) => fabric.setKubernetes(state),

@@ -2,8 +2,14 @@ import { expect, it } from 'vitest';
 import type { StatusLine } from '../../core/status-line.ts';
 import { debounceProblems, diffProblems } from './debounce-problems.ts';
 
-const line = (says: string): StatusLine => ({ severity: 'warning', part: 'machines', kind: 'machine-silent', says });
-const [one, other] = [line('cp-1 is unreachable.'), line('cp-2 is unreachable.')];
+const line = (subject: string, says = `${subject} is unreachable.`): StatusLine => ({
+  severity: 'warning',
+  part: 'machines',
+  kind: 'machine-silent',
+  subject,
+  says,
+});
+const [one, other] = [line('cp-1'), line('cp-2')];
 
 it('reports a problem after two consecutive polls, and resolves it after two polls without it', () => {
   const looks = [[one], [], [one], [one, other], [other], [one], [], []];
@@ -12,9 +18,22 @@ it('reports a problem after two consecutive polls, and resolves it after two pol
   expect(after).toEqual([[], [], [], [one], [other, one], [one, other], [one], []]);
 });
 
-it('treats a changed duration as the same problem, and another machine as a new one', () => {
-  expect(
-    diffProblems([line('A certificate expires in 2 days.')], [line('A certificate expires in 1 day.')]),
-  ).toBeUndefined();
+it('treats a changed message as the same problem, and another machine as a new one', () => {
+  expect(diffProblems([one], [line('cp-1', 'cp-1 timed out.')])).toBeUndefined();
   expect(diffProblems([one], [other])).toEqual({ begun: [other], over: [one] });
+});
+
+it('resolves nothing in a part that could not be read', () => {
+  const notReady: StatusLine = { ...one, part: 'kubernetes', kind: 'node-not-ready' };
+  const apiSlow: StatusLine = {
+    severity: 'warning',
+    part: 'kubernetes',
+    kind: 'kubernetes-silent',
+    isUnknown: true,
+    says: '',
+  };
+  const pollFailed: StatusLine = { ...apiSlow, part: 'journal', kind: 'status-unknown' };
+  expect(debounceProblems([notReady, other], [apiSlow], [apiSlow])).toEqual([apiSlow, notReady]);
+  expect(debounceProblems([notReady, other], [pollFailed], [pollFailed])).toEqual([pollFailed, notReady, other]);
+  expect(debounceProblems([notReady, apiSlow], [], [])).toEqual([]);
 });

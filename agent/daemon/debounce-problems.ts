@@ -1,11 +1,24 @@
-import type { StatusLine } from '../../core/status-line.ts';
+import type { ClusterPart, StatusLine } from '../../core/status-line.ts';
 
-/** Identifies a problem across polls. Durations are ignored, because they change while the problem stays the same. */
-const keyOf = ({ kind, says }: StatusLine) => `${kind} ${says.replaceAll(/\d+ (day|hour|minute)s?\b/g, '$1')}`;
+/** Identifies a problem across polls. The message is ignored: it may change while the problem stays the same. */
+const keyOf = ({ severity, kind, subject = '' }: StatusLine) => `${severity} ${kind} ${subject}`;
+
+const partsReadFromKubernetes: readonly ClusterPart[] = ['kubernetes', 'flux', 'storage'];
+
+/** Whether the failed query that `gap` reports is needed to tell whether `problem` still exists. */
+function hides(gap: StatusLine, problem: StatusLine): boolean {
+  // An API that refused connections and now times out has not recovered.
+  if (gap.kind === problem.kind) return gap.kind === 'kubernetes-silent' && problem.severity === 'critical';
+  if (gap.kind === 'status-unknown') return true;
+  if (problem.isUnknown === true && gap.kind !== 'rack-silent' && gap.kind !== 'etcd-silent') return false;
+  if (gap.kind === 'rack-silent') return problem.part === 'machines' || problem.part === 'etcd';
+  if (gap.part === 'kubernetes') return partsReadFromKubernetes.includes(problem.part);
+  return gap.part === problem.part && (gap.subject === undefined || gap.subject === problem.subject);
+}
 
 /**
  * Debounces problems: one is reported once two consecutive polls have seen it, and resolved once two consecutive polls
- * have not. A single slow response therefore raises no alert.
+ * have not. A single slow response therefore raises no alert. A poll that could not read a part resolves nothing in it.
  */
 export function debounceProblems(
   told: readonly StatusLine[],
@@ -13,9 +26,11 @@ export function debounceProblems(
   now: readonly StatusLine[],
 ): readonly StatusLine[] {
   const [wasReported, wasSeen, isSeen] = [told, before, now].map((lines) => new Set(lines.map(keyOf)));
+  const gaps = [...before, ...now].filter(({ isUnknown }) => isUnknown === true);
+  const mayPersist = (line: StatusLine) => wasSeen?.has(keyOf(line)) || gaps.some((gap) => hides(gap, line));
   return [
     ...now.filter((line) => wasSeen?.has(keyOf(line)) || wasReported?.has(keyOf(line))),
-    ...told.filter((line) => !isSeen?.has(keyOf(line)) && wasSeen?.has(keyOf(line))),
+    ...told.filter((line) => !isSeen?.has(keyOf(line)) && mayPersist(line)),
   ];
 }
 

@@ -3,6 +3,7 @@ import type { Clock, Files, OpenHttp } from '../../core/ports.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
+import { adoptSubjects } from './adopt-subjects.ts';
 import { diffProblems, type ProblemChange } from './debounce-problems.ts';
 
 const requestTimeout = seconds(10);
@@ -35,7 +36,7 @@ export async function notifyWebhook(
   }: { readonly openHttp: OpenHttp; readonly files: Files; readonly clock: Pick<Clock, 'now'> },
 ): Promise<void> {
   const path = `${stateDirectory}/told.json`;
-  const change = diffProblems(await readDelivered(path, files), troubles);
+  const change = diffProblems(adoptSubjects(await readDelivered(path, files), troubles), troubles);
   if (change === undefined) return;
   const body = JSON.stringify({ rack, at: clock.now().toISOString(), text: summaryText(rack, change), ...change });
   const headers = { 'content-type': 'application/json' };

@@ -68,3 +68,20 @@ it('warns 60, 30 and 7 days before a certificate expires, and on no other day', 
     'critical 7',
   ]);
 });
+
+it('recognizes the open problems in a told.json that version 0.1.0 wrote', async () => {
+  const expiring: StatusLine = { severity: 'warning', part: 'certificates', kind: 'certificate-ends-soon', says: '' };
+  const stored = [
+    { ...silent, says: 'cp-1 does not answer: no answer in 2.5 s.' },
+    { ...silent, says: 'cp-2 does not answer: no answer in 2.5 s.' },
+    { ...expiring, says: 'A certificate ends in 20 days (talosconfig: client of context lab).' },
+  ];
+  const files = new MemoryFiles();
+  await files.writeAtomically('/state/told.json', JSON.stringify(stored), 0o600);
+  const now = [
+    ...['cp-10', 'cp-2'].map((name) => ({ ...silent, subject: name, machines: [name], says: `${name} is down.` })),
+    { ...expiring, subject: 'talosconfig client' },
+  ];
+  const { told } = await watch([now, now, now, now], [], files);
+  expect(told).toMatchObject([{ begun: [{ subject: 'cp-10' }], over: [stored[0]] }]);
+});

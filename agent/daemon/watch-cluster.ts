@@ -54,5 +54,11 @@ const isReportable = (line: StatusLine) => isProblem(line) || line.kind === 'cer
 
 /** A failed poll is itself a critical problem: an unknown status must not pass for healthy. */
 const unknownStatus = (thrown: unknown): readonly StatusLine[] => [
-  { severity: 'critical', part: 'journal', kind: 'status-unknown', says: `${faultFrom(thrown).message}.` },
+  {
+    severity: 'critical',
+    part: 'journal',
+    kind: 'status-unknown',
+    isUnknown: true,
+    says: `${faultFrom(thrown).message}.`,
+  },
 ];

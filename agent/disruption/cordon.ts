@@ -102,4 +102,5 @@ const nodeNamed = (name: string, annotations: Readonly<Record<string, string>>):
   kind: 'Node',
   metadata: { name, annotations },
 });
-const isCordonedByRackwright = (node: KubeObject) => node.metadata.annotations?.[cordonAnnotation] !== undefined;
+export const isCordonedByRackwright = (node: KubeObject): boolean =>
+  node.metadata.annotations?.[cordonAnnotation] !== undefined;

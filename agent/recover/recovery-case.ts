@@ -10,7 +10,9 @@ import type { RecoveryPowerState } from './inspect/inspect-power-states.ts';
 import type { VipFacts } from './inspect/inspect-vip.ts';
 
 /** The state reported by the machines and Kubernetes, plus what the journal records. */
-export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernetes' | 'memory'> {
+export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage' | 'memory'> {
+  /** The other queries that gave no result, each as a phrase. */
+  readonly unknown?: readonly string[];
   readonly restore?: ReturnType<EtcdRestore['stage']>;
   /** Machines whose reboot was requested and that are not back in service yet. */
   readonly rebooting?: readonly string[];
@@ -35,6 +37,8 @@ export interface RecoveryFinding {
   readonly says: string;
   /** The supporting observations, one per line. */
   readonly evidence: readonly string[];
+  /** The finding depends on a timeout, so it counts only if the operator names its case with `--case`. */
+  readonly isUnproven?: boolean;
 }
 
 /** One recovery case: how it is detected and how it is repaired. */

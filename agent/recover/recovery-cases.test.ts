@@ -30,7 +30,7 @@ const dead = (more: Partial<NodeFacts>) => ({
 });
 
 const refusing = {
-  talos: { silence: 'its certificate is not good yet', isCertificateError: true },
+  talos: { failure: 'refusal', silence: 'its certificate is not good yet', isCertificateError: true },
   etcd: noResponse,
 } as const;
 const timeless = {
@@ -94,7 +94,7 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   ],
   [
     'no machine is reachable',
-    { machines: machines().map((one) => ({ ...one, ...off })) },
+    { machines: machines().map((one) => ({ ...one, ...off })), kubernetes: noResponse },
     ['rack-silent', 'quorum-lost'],
   ],
   ['a control plane has left etcd', { machines: machines(...without3, { etcd: noResponse }) }, ['etcd-left cp-3']],

@@ -61,7 +61,14 @@ const noSuchCase = defineFault<{ kind: string }>('agent/no-such-case', {
   remedy: () => `Use one of: ${recoveryKinds.join(', ')}.`,
 });
 
-/** Returns the matching cases in repair order, limited to `kind` if it is given. Fault `agent/no-such-case`. */
+/** Returns the cases that match only if the timeouts are failures. */
+export const findUnprovenKinds = (facts: RecoveryFacts): readonly string[] =>
+  recoveryCases.filter((row) => row.find(facts)?.isUnproven === true).map(({ kind }) => kind);
+
+/**
+ * Returns the matching cases in repair order, limited to `kind` if it is given. An unproven case matches only by name.
+ * Fault `agent/no-such-case`.
+ */
 export function findCases(
   facts: RecoveryFacts,
   kind?: string,
@@ -73,6 +80,6 @@ export function findCases(
     .filter((row) => kind === undefined || row.kind === kind || takesPriority(row))
     .flatMap((row) => {
       const finding = row.find(facts);
-      return finding === undefined ? [] : [{ row, finding }];
+      return finding === undefined || (finding.isUnproven === true && row.kind !== kind) ? [] : [{ row, finding }];
     });
 }

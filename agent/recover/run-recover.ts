@@ -9,8 +9,11 @@ import { removeDeadDeps } from '../node/remove-dead/remove-dead-deps.ts';
 import { removeDeadPlan } from '../node/remove-dead/remove-dead-plan.ts';
 import type { RebootPolicy } from '../power/reboot/run-reboot.ts';
 import { rebootPlan } from '../power/reboot/run-reboot.ts';
+import { isNoResponse } from '../status/cluster-facts.ts';
+import { workerDead } from './cases/worker-dead.ts';
 import { ensureEtcdHealthy } from './ensure-etcd-healthy.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
+import { describeUnknown, ensureMachinesReachable, ensureStateKnown, isKnownAbsent } from './ensure-state-known.ts';
 import { readRecoveryFacts } from './inspect/read-recovery-facts.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases } from './recovery-cases.ts';
@@ -72,15 +75,26 @@ async function repairMostSevere(rack: OpenRack, options: RecoverOptions, facts: 
   const { kind, stop, emit, resumeCommand } = options;
   const [first, ...others] = findCases(facts, kind);
   if (first === undefined) {
+    ensureStateKnown(facts);
     if (kind === undefined) {
       ensureEtcdHealthy(facts);
       await ensureKubernetes(rack.cluster, controlPlanesOf(options), stop);
     }
+    if (kind === undefined || kind === workerDead.kind) ensureMachinesReachable(facts);
+    const absent = facts.machines.filter((one) => isNoResponse(one.talos) && isKnownAbsent(facts, one));
+    if (absent.length > 0)
+      emit({
+        type: 'plan.doubted',
+        reason: `Out of service or not installed: ${absent.map(({ name }) => name).join(', ')}.`,
+      });
     const what = kind === undefined ? 'nothing to recover' : `case ${kind} was not detected`;
     return { kind: 'done', what, next: 'rackwright status' };
   }
   const { row, finding } = first;
-  emit({ type: 'trouble.found', kind: row.kind, ...finding });
+  const { isUnproven: _, ...reported } = finding;
+  emit({ type: 'trouble.found', kind: row.kind, ...reported });
+  const unknown = describeUnknown(facts);
+  if (unknown !== undefined) emit({ type: 'plan.doubted', reason: `The diagnosis is incomplete: ${unknown}.` });
   for (const other of others)
     emit({ type: 'plan.doubted', reason: `Also detected (--case ${other.row.kind}): ${other.finding.says}.` });
   const outcome = await row.recover(rack, finding, options, facts);

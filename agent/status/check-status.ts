@@ -32,7 +32,7 @@ export interface StatusJob {
 const warnDays = 30;
 
 /**
- * Returns the status of the whole cluster, most severe first, within 5 s even if nothing responds. Takes no lock and
+ * Returns the status of the whole cluster, most severe first, even if nothing responds. Takes no lock and
  * writes nothing, so it can run alongside an operation. Faults: `installer/no-secrets`, and those of decrypting
  * secrets.
  */

@@ -14,15 +14,15 @@ export interface ClusterFacts {
   /** The version in the rack file. */
   readonly talosVersion: string;
   readonly machines: readonly MachineFacts[];
-  readonly kubernetes: KubernetesFacts | NoResponse;
+  readonly kubernetes: Observation<KubernetesFacts>;
   /** Absent if LINSTOR is not installed. */
-  readonly storage?: readonly StorageLine[] | NoResponse;
+  readonly storage?: Observation<readonly StorageLine[]>;
   readonly certificates: readonly Pick<CertificateFinding, 'name' | 'daysLeft' | 'verdict'>[];
   /** Certificates and keys that are unreadable, or that the machines would reject. */
-  readonly keyProblems: readonly Pick<FaultView, 'title'>[];
+  readonly keyProblems: readonly Pick<FaultView, 'code' | 'title'>[];
   /** The CA with an unfinished rotation, as named on the command line. */
   readonly rotating?: string | undefined;
-  readonly memory: JournalFacts | NoResponse;
+  readonly memory: Observation<JournalFacts>;
   /** Absent if backups were not checked. */
   readonly backups?: BackupFacts;
   /** The process that is currently working on this rack. */
@@ -40,8 +40,16 @@ export interface BackupFacts {
   readonly drill?: { readonly date: string; readonly ageDays: number; readonly by?: string | undefined };
 }
 
-/** A query that failed or timed out, with the reason. */
+/** The result of a query: a value, a refusal or a timeout. */
+export type Observation<Value> = Value | NoResponse;
+
+/** A query that returned no value, with the reason. */
 export interface NoResponse {
+  /**
+   * `refusal`: the other side or the network reported an error. `timeout`: nothing arrived in time, which is no evidence
+   * of a failure.
+   */
+  readonly failure: 'refusal' | 'timeout';
   readonly silence: string;
   /** The reason is a full sentence about a specific cause, such as that the machine belongs to another cluster. */
   readonly isExplained?: true;
@@ -51,14 +59,14 @@ export interface NoResponse {
 
 export interface MachineFacts extends Pick<MachineSpec, 'name' | 'role' | 'address'> {
   /** In stage `maintenance` the machine is waiting for a config and has no version to compare. */
-  readonly talos: MachineStage | NoResponse;
+  readonly talos: Observation<MachineStage>;
   /**
    * MAC addresses of the host that accepts the cluster's credentials at this address. Read only where a removed machine
    * might respond.
    */
   readonly macs?: readonly string[];
   /** The status of this control plane's etcd member. Absent for workers. */
-  readonly etcd?: EtcdMemberView | NoResponse;
+  readonly etcd?: Observation<EtcdMemberView>;
 }
 
 /** One etcd member's own view of the cluster. */
@@ -74,13 +82,21 @@ export interface EtcdMemberView {
 export interface KubernetesFacts {
   readonly nodes: readonly NodeFacts[];
   readonly flux: FluxProgress;
+  /** The run that holds the cluster lock, on any computer. */
+  readonly lockHolder?: string | undefined;
 }
 
 export interface NodeFacts {
   readonly name: string;
   /** Why the node cannot run pods. Absent if it is Ready. */
   readonly problem?: string;
+  /** The node is not Ready, but its kubelet still reports to Kubernetes. */
+  readonly isReporting?: boolean;
   readonly isCordoned: boolean;
+  /** An operation has cordoned the node, and uncordons it when it finishes. */
+  readonly isCordonedByRackwright?: boolean;
+  /** Why the node's upgrade failed, if it was left cordoned for that reason. */
+  readonly upgradeFailure?: string | undefined;
   /** System UUID of the machine whose kubelet last reported under this name. */
   readonly uuid?: string | undefined;
   /** The node has the out-of-service taint: it was declared off, and its pods and volumes have moved. */
@@ -120,3 +136,15 @@ export const responseOf = <Facts extends object>(one: Facts | NoResponse | undef
 /** Whether no machine is reachable, in which case the cause is not a single machine or etcd. */
 export const isRackUnreachable = (machines: ClusterFacts['machines']): boolean =>
   machines.length > 1 && machines.every(({ talos }) => isNoResponse(talos) && talos.isExplained !== true);
+/** Whether the query timed out, so that its subject is neither known to work nor known to have failed. */
+export const isTimeout = (one: object | undefined): boolean =>
+  one !== undefined && isNoResponse(one) && one.failure === 'timeout';
+/** Whether Kubernetes has heard from the node's kubelet within the last minute. */
+export const isKubeletAlive = ({ problem, isReporting }: NodeFacts): boolean =>
+  problem === undefined || isReporting === true;
+/** Returns a machine's Node, or `undefined` if it has none or Kubernetes did not respond. */
+export const nodeOf = ({ kubernetes }: Pick<ClusterFacts, 'kubernetes'>, name: string): NodeFacts | undefined =>
+  responseOf(kubernetes)?.nodes.find((node) => node.name === name);
+/** Names the run that is changing the cluster, from this computer or another. */
+export const activeRunOf = ({ workingPid, kubernetes }: ClusterFacts): string | undefined =>
+  workingPid === undefined ? responseOf(kubernetes)?.lockHolder : `process ${workingPid}`;

@@ -4,6 +4,8 @@ import { type ClusterFacts, type EtcdMemberView, type MachineFacts, responseOf }
 export interface EtcdMembership {
   /** Voters and learners as a member lists them, or else the control planes in the rack file. */
   readonly members: readonly EtcdMemberState[];
+  /** A member returned the member list. */
+  readonly isListed: boolean;
   /** The quorum: the number of votes needed for a write. */
   readonly majority: number;
   /** The number of reachable voters that have a leader. */
@@ -47,6 +49,7 @@ export function etcdMembership({ machines }: Pick<ClusterFacts, 'machines'>): Et
   const voters = all.filter(({ isLearner }) => !isLearner);
   return {
     members: all,
+    isListed: members !== undefined,
     majority: Math.floor(voters.length / 2) + 1,
     voting: voters.filter(({ voice }) => voice?.hasLeader === true).length,
     hasLeader: views.some((one) => one.hasLeader),

@@ -1,7 +1,15 @@
 import { plural } from '../../core/values/plural.ts';
-import { isRackUnreachable, type MachineFacts, responseOf } from './cluster-facts.ts';
+import {
+  activeRunOf,
+  isNoResponse,
+  isRackUnreachable,
+  isTimeout,
+  type MachineFacts,
+  responseOf,
+} from './cluster-facts.ts';
 import { type EtcdMemberState, etcdMembership } from './etcd-membership.ts';
-import type { StatusRule } from './status-rule.ts';
+import { retryWithLongerTimeout } from './next-commands.ts';
+import { aboutMachine, type StatusProblem, type StatusRule } from './status-rule.ts';
 
 /**
  * Status rules for etcd. None relies on a request that needs quorum: without quorum a real member hangs on those for 14
@@ -12,7 +20,7 @@ export const etcdRules: readonly StatusRule[] = [
     kind: 'etcd-silent',
     part: 'etcd',
     severity: 'critical',
-    find({ machines }, { rackwright }) {
+    find({ machines, kubernetes }, next) {
       const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
       const [first] = controlPlanes;
       if (
@@ -21,24 +29,40 @@ export const etcdRules: readonly StatusRule[] = [
         controlPlanes.some(({ etcd }) => responseOf(etcd) !== undefined)
       )
         return [];
-      const says = `No etcd member is reachable (${namesOf(controlPlanes)}): quorum is unknown.`;
-      return [{ says, next: rackwright(`describe machine ${first.name}`) }];
+      const isTimedOut = controlPlanes.some(({ etcd }) => isTimeout(etcd));
+      const isMerelySlow = isTimedOut && controlPlanes.some(({ talos }) => !isNoResponse(talos));
+      // The API server needs quorum to read the nodes.
+      const isApiUp = !isNoResponse(kubernetes);
+      return [
+        {
+          severity: isApiUp || isMerelySlow ? 'warning' : 'critical',
+          machines: controlPlanes.map(({ name }) => name),
+          isUnknown: true,
+          says: `No etcd member ${isTimedOut ? 'responded in time' : 'is reachable'} (${namesOf(controlPlanes)})${isApiUp ? ', but Kubernetes responds' : ': quorum is unknown'}.`,
+          next: isTimedOut ? retryWithLongerTimeout(next) : next.rackwright(`describe machine ${first.name}`),
+        },
+      ];
     },
   },
   {
     kind: 'etcd-majority-lost',
     part: 'etcd',
     severity: 'critical',
-    find(facts, { rackwright }) {
+    find(facts, next) {
       const { members, majority, hasLeader } = etcdMembership(facts);
       const voters = members.filter(({ isLearner }) => !isLearner);
       const answering = voters.filter(({ voice }) => voice !== undefined);
       if (hasLeader || answering.length === 0 || answering.length >= majority) return [];
       const away = voters.filter(({ voice }) => voice === undefined);
+      const machines = away.map(({ name }) => name);
+      if (!isNoResponse(facts.kubernetes) && away.some(({ machine }) => isTimeout(machine?.etcd))) {
+        const says = `etcd has no leader on ${namesOf(answering)} and timed out on ${namesOf(away)}, but Kubernetes responds: quorum is unknown.`;
+        return [{ severity: 'warning', machines, isUnknown: true, says, next: retryWithLongerTimeout(next) }];
+      }
       const says =
         `etcd quorum lost: ${answering.length}/${voters.length} members reachable, ${majority} required. Nothing in the ` +
         `cluster can change without at least ${majority - answering.length} of ${namesOf(away)}.`;
-      return [{ says, next: rackwright('recover', '--dry-run') }];
+      return [{ machines, says, next: next.rackwright('recover', '--dry-run') }];
     },
   },
   {
@@ -64,7 +88,11 @@ export const etcdRules: readonly StatusRule[] = [
         const errors = voice?.errors.filter((error) => !error.includes('no leader')) ?? [];
         if (errors.length === 0 || machine === undefined) return [];
         return [
-          { says: `etcd on ${name} reports ${errors.join('; ')}.`, next: talosctl(machine.address, 'etcd alarm list') },
+          {
+            ...aboutMachine(name),
+            says: `etcd on ${name} reports ${errors.join('; ')}.`,
+            next: talosctl(machine.address, 'etcd alarm list'),
+          },
         ];
       }),
   },
@@ -72,21 +100,34 @@ export const etcdRules: readonly StatusRule[] = [
     kind: 'etcd-member-away',
     part: 'etcd',
     severity: 'warning',
-    find(facts, { rackwright, talosctl }) {
+    find(facts, next) {
+      const { rackwright, talosctl } = next;
       const { members, majority, voting, hasLeader } = etcdMembership(facts);
       if (!hasLeader) return [];
       const rest = describeFaultTolerance(voting - majority);
       return members
         .filter(({ voice }) => voice?.hasLeader !== true)
-        .map(({ name, machine, voice }) => {
+        .map(({ name, machine, voice }): StatusProblem => {
+          if (isTimeout(machine?.etcd)) {
+            const says = `etcd on ${name} timed out, so it is unknown whether it votes; without it, ${rest}.`;
+            return { ...aboutMachine(name), isUnknown: true, says, next: retryWithLongerTimeout(next) };
+          }
           const says = `${name} is not participating in etcd${voice === undefined ? '' : ': it cannot reach the other members'}; ${rest}.`;
-          if (machine === undefined) return { says, next: talosctl(addressOfAny(members), 'etcd members') };
-          const isThere = responseOf(machine.talos) !== undefined;
-          const next = isThere
-            ? talosctl(machine.address, 'service etcd')
-            : rackwright(`reset ${name}`, '--dead --dry-run');
-          return { says, next };
+          const problem = { ...aboutMachine(name), says };
+          if (machine === undefined) return { ...problem, next: talosctl(addressOfAny(members), 'etcd members') };
+          if (!isNoResponse(machine.talos)) return { ...problem, next: talosctl(machine.address, 'service etcd') };
+          return activeRunOf(facts) === undefined ? { ...problem, next: rackwright('recover', '--dry-run') } : problem;
         });
+    },
+  },
+  {
+    kind: 'etcd-members-unknown',
+    part: 'etcd',
+    severity: 'warning',
+    find(facts, next) {
+      const { hasLeader, isListed } = etcdMembership(facts);
+      const says = 'etcd has a leader, but no member returned the member list.';
+      return hasLeader && !isListed ? [{ isUnknown: true, says, next: retryWithLongerTimeout(next) }] : [];
     },
   },
   {
@@ -103,6 +144,7 @@ export const etcdRules: readonly StatusRule[] = [
           !members.some((seat) => seat.machine?.name === name),
       );
       return left.map(({ name, address }) => ({
+        ...aboutMachine(name),
         says: `${name} is a control plane, but not an etcd member.`,
         next: talosctl(address, 'service etcd'),
       }));
@@ -117,6 +159,7 @@ export const etcdRules: readonly StatusRule[] = [
       return members
         .filter(({ isLearner, voice }) => isLearner && voice !== undefined)
         .map(({ name }) => ({
+          ...aboutMachine(name),
           says: `${name} is an etcd learner and does not vote yet.`,
           next: talosctl(addressOfAny(members), 'etcd members'),
         }));

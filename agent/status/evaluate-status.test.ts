@@ -18,6 +18,7 @@ import {
   off,
   running,
   talosVersion,
+  timedOut,
   worker,
 } from './testing/healthy-cluster.ts';
 
@@ -29,6 +30,11 @@ const troubles = (change: Partial<ClusterFacts>) =>
 
 const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   ['LINSTOR is unreachable', { storage: noResponse }, /^storage-silent \| .*no response/],
+  [
+    'Kubernetes times out',
+    { kubernetes: timedOut },
+    /^kubernetes-silent \| .* unknown. \| rackwright status lab.yaml --timeout 1m$/,
+  ],
   ['LINSTOR has no nodes', { storage: [] }, /^storage-silent \| .*lists no nodes/],
   [
     'a volume is degraded',
@@ -58,7 +64,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   [
     'one control plane is dead',
     { machines: machines({}, {}, off) },
-    /^etcd-member-away \| cp-3 is not participating in etcd; one more failure loses quorum. \| rackwright reset cp-3 lab.yaml --dead --dry-run/,
+    /^etcd-member-away \| cp-3 is not participating in etcd; one more failure loses quorum. \| rackwright recover lab.yaml --dry-run/,
   ],
   [
     'a member is partitioned from the others',
@@ -101,7 +107,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
       machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }],
       kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'no word' }) },
     },
-    /^machine-silent \| node-1 is unreachable: no response.* \| rackwright reset node-1 lab.yaml --dead --dry-run$/,
+    /^machine-silent \| node-1 is unreachable: no response.* \| rackwright recover lab.yaml --dry-run$/,
   ],
   [
     'a machine was never installed',
@@ -187,8 +193,16 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
     /^backup-late \| .* every 6 hours, .* 13 hours old. \| rackwright backup etcd lab.yaml$/,
   ],
   ['backups are scheduled and there is none', { backups: { everyHours: 6 } }, /^backup-late \| .* there is none/],
-  ['the keys do not match', { keyProblems: [{ title: 'They are of another cluster' }] }, /^keys-refused/],
-  ['the journal is broken', { memory: { silence: 'broken at line 3' } }, /^journal-unreadable \| .*journal verify/],
+  [
+    'the keys do not match',
+    { keyProblems: [{ code: 'talos/foreign-keys', title: 'They are of another cluster' }] },
+    /^keys-refused/,
+  ],
+  [
+    'the journal is broken',
+    { memory: { failure: 'refusal', silence: 'broken at line 3' } },
+    /^journal-unreadable \| .*journal verify/,
+  ],
   [
     'a step is unfinished',
     { memory: { ...memory, unfinished: [{ id: 'upgrade/cp-1', command: 'rackwright upgrade lab.yaml' }] } },
@@ -251,6 +265,52 @@ describe('evaluateStatus', () => {
     });
     expect(lines).toEqual([expect.stringMatching(/^node-not-ready/)]);
   });
+
+  it('is not OK while Talos reports a machine as not ready and Kubernetes disagrees', () => {
+    const talos = { ...running, isReady: false, unmetConditions: ['nodeReady: node "node-1" status is not ready'] };
+    expect(troubles({ machines: machines().with(3, { ...worker, talos }) })).toEqual([
+      expect.stringMatching(/^machine-not-ready/),
+    ]);
+  });
+
+  it('shows no incomplete count as OK, and names the machine in a field', () => {
+    const lines = evaluateStatus(
+      {
+        ...healthyCluster,
+        machines: machines().with(3, { ...worker, talos: noResponse }),
+        kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'unknown' }) },
+      },
+      next,
+    );
+    expect(lines[0]).toMatchObject({ kind: 'machine-silent', subject: 'node-1', machines: ['node-1'] });
+    expect(lines.filter(({ says }) => says.startsWith('3/4')).map(({ severity }) => severity)).toEqual([
+      'notice',
+      'notice',
+    ]);
+  });
+
+  it('does not suspect the power supply while Kubernetes responds', () => {
+    const lines = evaluateStatus({ ...healthyCluster, machines: machines().map((one) => ({ ...one, ...off })) }, next);
+    expect(lines[0]).toMatchObject({ severity: 'warning', kind: 'rack-silent' });
+    expect(lines[0]?.says).not.toContain('power');
+  });
+
+  it.each<[string, { workingPid?: number; lockHolder?: string; upgradeFailure?: string }, RegExp]>([
+    ['a local run', { workingPid: 7 }, /^notice .*running operation \(process 7\). $/],
+    ['a run on another computer', { lockHolder: 'laptop' }, /^notice .*running operation \(laptop\). $/],
+    ['an interrupted run', {}, /^warning .*did not finish.* rackwright journal show lab.yaml$/],
+    ['a failed upgrade', { upgradeFailure: 'fell back' }, /^warning .*fell back. rackwright describe/],
+  ])(
+    'does not suggest uncordoning a node that %s has cordoned',
+    (_who, { lockHolder, upgradeFailure, ...run }, expected) => {
+      const node = { name: 'node-1', isCordoned: true, isCordonedByRackwright: true, upgradeFailure };
+      const kubernetes = { flux, lockHolder, nodes: nodes.with(3, node) };
+      const line = evaluateStatus({ ...healthyCluster, ...run, kubernetes }, next).find(
+        ({ kind }) => kind === 'node-cordoned',
+      );
+      expect([line?.severity, line?.says, line?.next].join(' ')).toMatch(expected);
+    },
+  );
 
   it('reports only how to resume for an interrupted install', () => {
     const facts = {

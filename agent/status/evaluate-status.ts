@@ -31,16 +31,20 @@ export function evaluateStatus(facts: ClusterFacts, next: NextCommands): readonl
   const troubles = (isInstalling ? localStateRules : statusRules).flatMap(
     ({ kind, part, severity, find }): StatusLine[] =>
       // A quoted message may already end in a period.
-      find(facts, next).map(({ says, next: command }) => ({
-        ...{ severity, part, kind },
-        says: says.replace(/\.\.$/, '.'),
-        next: command,
+      find(facts, next).map((problem) => ({
+        severity,
+        part,
+        kind,
+        ...problem,
+        says: problem.says.replace(/\.\.$/, '.'),
       })),
   );
   const summaries = (isInstalling ? [] : clusterParts).flatMap((part): StatusLine[] => {
-    const says = summaryOf[part](facts);
-    const isHealthy = !troubles.some((line) => line.part === part && isProblem(line));
-    return says === undefined ? [] : [{ severity: isHealthy ? 'ok' : 'notice', part, kind: 'summary', says }];
+    const summary = summaryOf[part](facts);
+    if (summary === undefined) return [];
+    const { says, isComplete = true } = summary;
+    const isHealthy = isComplete && !troubles.some((line) => line.part === part && isProblem(line));
+    return [{ severity: isHealthy ? 'ok' : 'notice', part, kind: 'summary', says }];
   });
   const rankOf = ({ severity }: StatusLine) => severities.indexOf(severity);
   return [...troubles, ...summaries].toSorted((one, other) => rankOf(one) - rankOf(other));
@@ -49,51 +53,68 @@ export function evaluateStatus(facts: ClusterFacts, next: NextCommands): readonl
 /** Whether the line needs action from the operator. */
 export const isProblem = ({ severity }: StatusLine): boolean => severity === 'critical' || severity === 'warning';
 
+interface Summary {
+  readonly says: string;
+  /** False if a count falls short, even though the cause is reported under another part. */
+  readonly isComplete?: boolean;
+}
+
+const countOf = (healthy: number, all: number, what: string): Summary => ({
+  says: `${healthy}/${all} ${what}.`,
+  isComplete: healthy === all,
+});
+
 /** Summarizes the health of each part, shown even alongside its problems. Returns `undefined` if nothing is known. */
-const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => string | undefined>> = {
+const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => Summary | undefined>> = {
   etcd(facts) {
     const { members, voting, majority, hasLeader } = etcdMembership(facts);
     if (!hasLeader) return undefined;
     const voters = members.filter(({ isLearner }) => !isLearner).length;
-    return `${voting}/${voters} members healthy, quorum ${majority}.`;
+    return countOf(voting, voters, `members healthy, quorum ${majority}`);
   },
   machines({ machines, talosVersion }) {
     const well = machines.filter((machine) => {
       const talos = responseOf(machine.talos);
       return talos?.stage === 'running' && talos.isReady && talos.version === talosVersion;
     });
-    return `${well.length}/${machines.length} machines are ready and run Talos ${talosVersion}.`;
+    return countOf(well.length, machines.length, `machines are ready and run Talos ${talosVersion}`);
   },
   kubernetes({ kubernetes }) {
     const nodes = responseOf(kubernetes)?.nodes;
     if (nodes === undefined) return undefined;
-    return `${nodes.filter(({ problem }) => problem === undefined).length}/${nodes.length} nodes are Ready.`;
+    return countOf(nodes.filter(({ problem }) => problem === undefined).length, nodes.length, 'nodes are Ready');
   },
   storage({ storage }) {
     const volumes = responseOf(storage)?.filter(({ kind }) => kind === 'volume');
     if (volumes === undefined) return undefined;
-    if (volumes.length === 0) return 'LINSTOR has no volumes.';
+    if (volumes.length === 0) return { says: 'LINSTOR has no volumes.' };
     const count = (some: typeof volumes) => new Set(some.map(({ name }) => name)).size;
-    return `${count(volumes.filter(({ troubles }) => troubles.length === 0))}/${count(volumes)} volumes are healthy.`;
+    return countOf(
+      count(volumes.filter(({ troubles }) => troubles.length === 0)),
+      count(volumes),
+      'volumes are healthy',
+    );
   },
   flux({ kubernetes }) {
     const flux = responseOf(kubernetes)?.flux;
-    if (flux?.kind === 'applied') return `Flux has applied ${flux.revision}.`;
-    return flux?.kind === 'busy' ? `Flux is reconciling: ${flux.reason}.` : undefined;
+    if (flux?.kind === 'applied') return { says: `Flux has applied ${flux.revision}.` };
+    return flux?.kind === 'busy' ? { says: `Flux is reconciling: ${flux.reason}.` } : undefined;
   },
   certificates({ certificates: [first] }) {
     return first === undefined
       ? undefined
-      : `Next certificate expiry: ${plural(first.daysLeft, 'day')} (${first.name}).`;
+      : { says: `Next certificate expiry: ${plural(first.daysLeft, 'day')} (${first.name}).` };
   },
   backups({ backups }) {
     if (backups?.ageHours === undefined) return undefined;
     const { ageHours, drill } = backups;
     const tried =
       drill?.by === undefined ? 'a backup was last verified' : `a restore test with ${drill.by} last passed`;
-    return `The newest backup is ${plural(Math.round(ageHours), 'hour')} old${drill === undefined ? '' : `; ${tried} on ${drill.date}`}.`;
+    return {
+      says: `The newest backup is ${plural(Math.round(ageHours), 'hour')} old${drill === undefined ? '' : `; ${tried} on ${drill.date}`}.`,
+    };
   },
   journal({ memory }) {
-    return responseOf(memory)?.unfinished.length === 0 ? 'No unfinished steps.' : undefined;
+    return responseOf(memory)?.unfinished.length === 0 ? { says: 'No unfinished steps.' } : undefined;
   },
 };

@@ -1,5 +1,6 @@
-import { isNoResponse, responseOf } from './cluster-facts.ts';
-import type { StatusRule } from './status-rule.ts';
+import { activeRunOf, isNoResponse, isTimeout, type NodeFacts, responseOf } from './cluster-facts.ts';
+import { type NextCommands, retryWithLongerTimeout } from './next-commands.ts';
+import { aboutMachine, type StatusProblem, type StatusRule } from './status-rule.ts';
 
 /** Status rules for Kubernetes and Flux. */
 export const kubernetesRules: readonly StatusRule[] = [
@@ -7,12 +8,19 @@ export const kubernetesRules: readonly StatusRule[] = [
     kind: 'kubernetes-silent',
     part: 'kubernetes',
     severity: 'critical',
-    find({ kubernetes, machines }, { rackwright, talosctl }) {
+    find({ kubernetes, machines }, commands) {
       if (!isNoResponse(kubernetes)) return [];
+      if (isTimeout(kubernetes)) {
+        const says = `The Kubernetes API ${kubernetes.silence}: the state of nodes, Flux and storage is unknown.`;
+        return [{ severity: 'warning', isUnknown: true, says, next: retryWithLongerTimeout(commands) }];
+      }
+      const { rackwright, talosctl } = commands;
       const there = machines.find(({ role, talos }) => role === 'controlplane' && responseOf(talos) !== undefined);
       const next = there === undefined ? rackwright('get machines') : talosctl(there.address, 'containers -k');
       const { silence, isExplained } = kubernetes;
-      return [{ says: isExplained ? `${silence}.` : `The Kubernetes API is unreachable: ${silence}.`, next }];
+      return [
+        { isUnknown: true, says: isExplained ? `${silence}.` : `The Kubernetes API is unreachable: ${silence}.`, next },
+      ];
     },
   },
   {
@@ -25,7 +33,7 @@ export const kubernetesRules: readonly StatusRule[] = [
       return (responseOf(kubernetes)?.nodes ?? []).flatMap(({ name, problem }) =>
         problem === undefined || silent.has(name)
           ? []
-          : [{ says: `${problem}.`, next: kubectl(`describe node ${name}`) }],
+          : [{ ...aboutMachine(name), says: `${problem}.`, next: kubectl(`describe node ${name}`) }],
       );
     },
   },
@@ -41,6 +49,7 @@ export const kubernetesRules: readonly StatusRule[] = [
           ({ name, talos }) => responseOf(talos)?.stage === 'running' && !nodes.some((node) => node.name === name),
         )
         .map(({ name, address }) => ({
+          ...aboutMachine(name),
           says: `${name} is running, but is not registered as a Kubernetes node.`,
           next: talosctl(address, 'logs kubelet'),
         }));
@@ -54,6 +63,7 @@ export const kubernetesRules: readonly StatusRule[] = [
       (responseOf(kubernetes)?.nodes ?? [])
         .filter((node) => !machines.some(({ name }) => name === node.name))
         .map(({ name }) => ({
+          ...aboutMachine(name),
           says: `Node ${name} is not in the rack file.`,
           next: kubectl(`describe node ${name}`),
         })),
@@ -62,10 +72,10 @@ export const kubernetesRules: readonly StatusRule[] = [
     kind: 'node-cordoned',
     part: 'kubernetes',
     severity: 'warning',
-    find: ({ kubernetes }, { kubectl }) =>
-      (responseOf(kubernetes)?.nodes ?? [])
+    find: (facts, next) =>
+      (responseOf(facts.kubernetes)?.nodes ?? [])
         .filter(({ isCordoned }) => isCordoned)
-        .map(({ name }) => ({ says: `${name} is cordoned (SchedulingDisabled).`, next: kubectl(`uncordon ${name}`) })),
+        .map((node) => ({ ...aboutMachine(node.name), ...explainCordon(node, activeRunOf(facts), next) })),
   },
   {
     kind: 'flux-absent',
@@ -91,3 +101,26 @@ export const kubernetesRules: readonly StatusRule[] = [
     },
   },
 ];
+
+/** Suggests `kubectl uncordon` only if no operation has made the cordon or may depend on it. */
+function explainCordon(
+  { name, isCordonedByRackwright, upgradeFailure }: NodeFacts,
+  run: string | undefined,
+  { rackwright, kubectl }: NextCommands,
+): StatusProblem {
+  if (upgradeFailure !== undefined)
+    return {
+      says: `${name} is cordoned because its upgrade failed: ${upgradeFailure}.`,
+      next: rackwright(`describe machine ${name}`),
+    };
+  if (isCordonedByRackwright === true) {
+    return run === undefined
+      ? {
+          says: `${name} was cordoned by an operation that did not finish. Run the same command again to resume it.`,
+          next: rackwright('journal show'),
+        }
+      : { severity: 'notice', says: `${name} is cordoned by the running operation (${run}).` };
+  }
+  const says = `${name} is cordoned (SchedulingDisabled).`;
+  return run === undefined ? { says, next: kubectl(`uncordon ${name}`) } : { says };
+}

@@ -1,6 +1,6 @@
 import { plural } from '../../core/values/plural.ts';
 import { isNoResponse, responseOf } from './cluster-facts.ts';
-import type { StatusRule } from './status-rule.ts';
+import { aboutMachine, type StatusRule } from './status-rule.ts';
 
 /** Builds the rule for certificates that expire within a range of days. */
 const certificateExpiryRule = (
@@ -15,6 +15,7 @@ const certificateExpiryRule = (
     certificates
       .filter(({ daysLeft }) => from <= daysLeft && daysLeft <= to)
       .map(({ name, daysLeft }) => ({
+        subject: name,
         says: `A certificate expires in ${plural(daysLeft, 'day')} (${name}).`,
         next: rackwright('certs'),
       })),
@@ -53,6 +54,7 @@ export const localStateRules: readonly StatusRule[] = [
       certificates
         .filter(({ verdict }) => verdict === 'expired')
         .map(({ name, daysLeft }) => ({
+          subject: name,
           says: `A certificate expired ${plural(-daysLeft, 'day')} ago (${name}).`,
           next: rackwright('certs'),
         })),
@@ -79,23 +81,25 @@ export const localStateRules: readonly StatusRule[] = [
     part: 'certificates',
     severity: 'warning',
     find: ({ keyProblems }, { rackwright }) =>
-      keyProblems.map(({ title }) => ({ says: `${title}.`, next: rackwright('certs') })),
+      keyProblems.map(({ code, title }) => ({ subject: code, says: `${title}.`, next: rackwright('certs') })),
   },
   {
     kind: 'journal-unreadable',
     part: 'journal',
     severity: 'warning',
     find: ({ memory }, { rackwright }) =>
-      isNoResponse(memory) ? [{ says: `${memory.silence}.`, next: rackwright('journal verify') }] : [],
+      isNoResponse(memory) ? [{ isUnknown: true, says: `${memory.silence}.`, next: rackwright('journal verify') }] : [],
   },
   {
     kind: 'step-unfinished',
     part: 'journal',
     severity: 'warning',
-    find({ memory, workingPid }, { rackwright }) {
+    find({ memory, machines, workingPid }, { rackwright }) {
       // The running process will finish these steps.
       if (workingPid !== undefined) return [];
       return (responseOf(memory)?.unfinished ?? []).map(({ id, command }) => ({
+        subject: id,
+        machines: machines.map(({ name }) => name).filter((name) => id.split('/').includes(name)),
         says: `Step ${id} started, but its outcome is unknown.`,
         next: command ?? rackwright('journal show', `--step ${id}`),
       }));
@@ -116,6 +120,7 @@ export const localStateRules: readonly StatusRule[] = [
     severity: 'notice',
     find: ({ memory }, { rackwright }) =>
       [...(responseOf(memory)?.locked ?? [])].map(([name, reason]) => ({
+        ...aboutMachine(name),
         says: `${name} is locked against operations: ${reason}.`,
         next: rackwright(`unlock ${name}`),
       })),
@@ -124,9 +129,11 @@ export const localStateRules: readonly StatusRule[] = [
     kind: 'work-under-way',
     part: 'journal',
     severity: 'notice',
-    find: ({ workingPid }, { rackwright }) =>
-      workingPid === undefined
-        ? []
-        : [{ says: `Process ${workingPid} is working on this rack.`, next: rackwright('watch') }],
+    find({ workingPid, kubernetes }, { rackwright }) {
+      if (workingPid !== undefined)
+        return [{ says: `Process ${workingPid} is working on this rack.`, next: rackwright('watch') }];
+      const holder = responseOf(kubernetes)?.lockHolder;
+      return holder === undefined ? [] : [{ says: `The cluster is locked by ${holder}.` }];
+    },
   },
 ];

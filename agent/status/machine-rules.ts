@@ -1,6 +1,17 @@
-import { isNoResponse, isRackUnreachable, responseOf } from './cluster-facts.ts';
-import { etcdMembership } from './etcd-membership.ts';
-import type { StatusRule } from './status-rule.ts';
+import {
+  activeRunOf,
+  type ClusterFacts,
+  isKubeletAlive,
+  isNoResponse,
+  isRackUnreachable,
+  isTimeout,
+  type NoResponse,
+  nodeOf,
+  responseOf,
+} from './cluster-facts.ts';
+import { describeUnreachableRack } from './describe-unreachable-rack.ts';
+import { type NextCommands, retryWithLongerTimeout } from './next-commands.ts';
+import { aboutMachine, type StatusProblem, type StatusRule } from './status-rule.ts';
 
 /** Status rules for machines, based on Talos and the journal. */
 export const machineRules: readonly StatusRule[] = [
@@ -8,15 +19,18 @@ export const machineRules: readonly StatusRule[] = [
     kind: 'rack-silent',
     part: 'machines',
     severity: 'critical',
-    find: ({ machines }, { rackwright }) =>
-      isRackUnreachable(machines)
-        ? [
-            {
-              says: `All ${machines.length} machines are unreachable: they are powered off, or this computer cannot reach their network.`,
-              next: rackwright('doctor boot'),
-            },
-          ]
-        : [],
+    find(facts, next) {
+      if (!isRackUnreachable(facts.machines)) return [];
+      const isTimedOut = facts.machines.some(({ talos }) => isTimeout(talos));
+      return [
+        {
+          severity: isNoResponse(facts.kubernetes) ? 'critical' : 'warning',
+          isUnknown: true,
+          says: `${describeUnreachableRack(facts)}.`,
+          next: isTimedOut ? retryWithLongerTimeout(next) : next.rackwright('doctor boot'),
+        },
+      ];
+    },
   },
   {
     kind: 'removed-returned',
@@ -27,6 +41,7 @@ export const machineRules: readonly StatusRule[] = [
         (responseOf(memory)?.removed ?? [])
           .filter((one) => one.macs.some((mac) => macs.includes(mac)))
           .map(({ name }) => ({
+            ...aboutMachine(name),
             says: `The removed ${name} (${macs.join(' ')}) is running from its old disk at ${address}.`,
             next: rackwright('recover'),
           })),
@@ -36,23 +51,14 @@ export const machineRules: readonly StatusRule[] = [
     kind: 'machine-silent',
     part: 'machines',
     severity: 'warning',
-    find(facts, { rackwright }) {
+    find(facts, next) {
       if (isRackUnreachable(facts.machines)) return [];
-      const { hasLeader } = etcdMembership(facts);
       const { installed } = responseOf(facts.memory) ?? {};
-      return facts.machines.flatMap(({ name, talos }) => {
-        if (!isNoResponse(talos) || installed?.has(name) === false) return [];
-        const says = `${name} is unreachable: ${talos.silence}.`;
-        const look = rackwright(`describe machine ${name}`);
-        const node = responseOf(facts.kubernetes)?.nodes.find((one) => one.name === name);
-        if (node !== undefined && node.problem === undefined) {
-          return [{ says: `${says} Its kubelet reported to Kubernetes within the last minute.`, next: look }];
-        }
-        // No machine can be removed without quorum.
-        if (talos.isExplained || !hasLeader) return [{ says, next: look }];
-        const next = rackwright(`reset ${name}`, '--dead --dry-run');
-        return [{ says: `${says} Power it on, or remove it if it is permanently lost.`, next }];
-      });
+      return facts.machines.flatMap(({ name, talos }) =>
+        isNoResponse(talos) && installed?.has(name) !== false
+          ? [{ ...aboutMachine(name), isUnknown: true as const, ...explainUnreachable(name, talos, facts, next) }]
+          : [],
+      );
     },
   },
   {
@@ -66,6 +72,7 @@ export const machineRules: readonly StatusRule[] = [
           return isAway && responseOf(memory)?.installed.has(name) === false;
         })
         .map(({ name }) => ({
+          ...aboutMachine(name),
           says: `${name} is in the rack file, but not installed.`,
           next: rackwright('node add', '--dry-run'),
         })),
@@ -80,8 +87,9 @@ export const machineRules: readonly StatusRule[] = [
           return responseOf(talos)?.stage === 'maintenance' && responseOf(memory)?.installed.has(name) !== false;
         })
         .map(({ name }) => ({
+          ...aboutMachine(name),
           says: `${name} was installed, but is in maintenance mode without a machine config.`,
-          next: rackwright(`reset ${name}`, '--dry-run'),
+          next: rackwright('recover', '--dry-run'),
         })),
   },
   {
@@ -90,6 +98,7 @@ export const machineRules: readonly StatusRule[] = [
     severity: 'warning',
     find: ({ memory }, { rackwright }) =>
       [...(responseOf(memory)?.frozen ?? [])].map(([name, reason]) => ({
+        ...aboutMachine(name),
         says: `${name} is frozen and will not be network-booted: ${reason}.`,
         next: rackwright(`node release ${name}`, '--reason "WHAT WAS FIXED"'),
       })),
@@ -98,17 +107,26 @@ export const machineRules: readonly StatusRule[] = [
     kind: 'machine-not-ready',
     part: 'machines',
     severity: 'warning',
-    find: ({ machines, kubernetes }, { talosctl }) =>
-      machines.flatMap(({ name, address, talos }) => {
+    find: (facts, { talosctl }) =>
+      facts.machines.flatMap(({ name, address, talos }) => {
         if (isNoResponse(talos) || talos.stage === 'maintenance' || (talos.stage === 'running' && talos.isReady))
           return [];
-        // The Kubernetes rules report node readiness in more detail.
-        const isReportedByKubernetes = (condition: string) =>
-          condition.startsWith('nodeReady') && !isNoResponse(kubernetes);
+        // The Kubernetes rules report a NotReady or missing node in more detail.
+        const isReportedByKubernetes = (condition: string) => {
+          if (!condition.startsWith('nodeReady') || isNoResponse(facts.kubernetes)) return false;
+          const node = nodeOf(facts, name);
+          return node === undefined || node.problem !== undefined;
+        };
         const unmet = talos.unmetConditions.filter((condition) => !isReportedByKubernetes(condition));
         if (talos.stage === 'running' && talos.unmetConditions.length > 0 && unmet.length === 0) return [];
         const why = unmet.length === 0 ? '' : `: ${unmet.join('; ')}`;
-        return [{ says: `${name} is ${talos.stage} and not ready${why}.`, next: talosctl(address, 'services') }];
+        return [
+          {
+            ...aboutMachine(name),
+            says: `${name} is ${talos.stage} and not ready${why}.`,
+            next: talosctl(address, 'services'),
+          },
+        ];
       }),
   },
   {
@@ -119,7 +137,7 @@ export const machineRules: readonly StatusRule[] = [
       machines.flatMap(({ name, talos }) => {
         if (isNoResponse(talos) || talos.stage === 'maintenance' || talos.version === talosVersion) return [];
         const says = `${name} runs Talos ${talos.version}, but the rack file specifies ${talosVersion}.`;
-        return [{ says, next: rackwright('upgrade', '--dry-run') }];
+        return [{ ...aboutMachine(name), says, next: rackwright('upgrade', '--dry-run') }];
       }),
   },
   {
@@ -128,8 +146,26 @@ export const machineRules: readonly StatusRule[] = [
     severity: 'notice',
     find: ({ memory }, { rackwright }) =>
       (responseOf(memory)?.removed ?? []).map(({ name, macs, at, isReplaced }) => ({
+        subject: `${name} ${at}`,
+        machines: [name],
         says: `The ${name} removed on ${at.slice(0, 10)} (${macs.join(' ')}) will not be network-booted until its disk is wiped and it is released.`,
         next: rackwright(`node release ${name}`, `${isReplaced ? `--mac ${macs[0] ?? ''} ` : ''}--reason "DISK WIPED"`),
       })),
   },
 ];
+
+/** Suggests nothing irreversible: `recover` diagnoses first, and starts with what can be undone. */
+function explainUnreachable(name: string, talos: NoResponse, facts: ClusterFacts, next: NextCommands): StatusProblem {
+  const says = `${name} is unreachable: ${talos.silence}.`;
+  const run = activeRunOf(facts);
+  if (run !== undefined) return { says: `${says} An operation (${run}) is in progress and may be rebooting it.` };
+  const inspect = isTimeout(talos) ? retryWithLongerTimeout(next) : next.rackwright(`describe machine ${name}`);
+  const node = nodeOf(facts, name);
+  if (node !== undefined && isKubeletAlive(node))
+    return { says: `${says} Its kubelet reported to Kubernetes within the last minute.`, next: inspect };
+  if (talos.isExplained || (isTimeout(talos) && node === undefined)) return { says, next: inspect };
+  return {
+    says: `${says} Power it on, or recover the cluster without it.`,
+    next: next.rackwright('recover', '--dry-run'),
+  };
+}

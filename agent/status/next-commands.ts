@@ -1,3 +1,6 @@
+import { minutes } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
+
 /** File paths relative to where the command was run, quoted for a shell. */
 export interface CommandPaths {
   readonly rackFile: string;
@@ -15,6 +18,10 @@ export interface NextCommands {
   /** Targets one machine directly, because the VIP may be down. */
   readonly talosctl: (address: string, words: string) => string;
 }
+
+/** Returns the command to try after a timeout: `status` with six times the current timeouts. */
+export const retryWithLongerTimeout = ({ rackwright }: NextCommands): string =>
+  rackwright('status', `--timeout ${Math.min(60, Math.ceil(scaleTimeout(minutes(1)) / minutes(1)))}m`);
 
 export const nextCommands = ({ rackFile, kubeconfig, talosconfig, state }: CommandPaths): NextCommands => ({
   rackwright(words, flags) {

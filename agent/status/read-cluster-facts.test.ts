@@ -1,18 +1,45 @@
-import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
-import { parseRackFile } from '../../rack/file/parse-rack-file.ts';
+import { afterEach, describe, expect, it } from 'vitest';
+import { minutes } from '../../core/values/millis.ts';
+import { defaultRequestTimeout, setRequestTimeout } from '../../core/values/timeout-scale.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
+import { running, timedOut } from './testing/healthy-cluster.ts';
+import { type SlowCluster, slowCluster } from './testing/slow-cluster.ts';
 
-const { spec } = parseRackFile('rack.yaml', readFileSync('examples/three-nodes/rack.yaml', 'utf8'));
-
-it('times out every query after 2.5 s, even one that ignores the abort signal', async () => {
+async function read(state: SlowCluster) {
   const clock = new VirtualClock();
-  const never = () => new Promise<never>(() => undefined);
-  const { machines, kubernetes } = await readClusterFacts({ spec, cluster: { talos: never, kube: never } }, clock);
-  const silence = 'timed out after 2.5s';
-  expect(clock.monotonic()).toBe(2500);
-  expect(machines).toHaveLength(spec.machines.length);
-  expect(machines.map(({ talos }) => talos)).toEqual(spec.machines.map(() => ({ silence })));
-  expect(kubernetes).toEqual({ silence });
+  return { ...(await readClusterFacts(slowCluster(state, clock), clock)), elapsed: clock.monotonic() };
+}
+
+describe('readClusterFacts', () => {
+  afterEach(() => setRequestTimeout(defaultRequestTimeout));
+
+  it('times out after two attempts, even if a query ignores the abort signal', async () => {
+    const { machines, kubernetes, elapsed } = await read({ delayOf: () => minutes(5) });
+    expect(elapsed).toBe(12_500);
+    expect(machines.map(({ talos }) => talos)).toEqual([timedOut, timedOut, timedOut, timedOut]);
+    expect(kubernetes).toEqual(timedOut);
+  });
+
+  it('uses the responses to the second, longer attempt', async () => {
+    const { machines, kubernetes } = await read({ delayOf: () => 4000 });
+    expect(machines).toMatchObject(Array.from({ length: 4 }, () => ({ talos: running })));
+    expect(machines[0]?.etcd).toMatchObject({ hasLeader: true, members: { length: 3 } });
+    expect(kubernetes).toMatchObject({ nodes: { length: 4 } });
+  });
+
+  it('waits longer with --timeout', async () => {
+    setRequestTimeout(minutes(1));
+    expect((await read({ delayOf: () => 40_000 })).machines[3]?.talos).toEqual(running);
+  });
+
+  it('tells a refused connection and a stopped etcd from a slow etcd', async () => {
+    const delayOf = (request: string) => (request === 'cp-3 etcdStatus' ? minutes(1) : 0);
+    const { machines } = await read({ delayOf, dead: ['cp-1'], stopped: ['cp-2'] });
+    expect(machines.slice(0, 3).map(({ etcd }) => etcd)).toEqual([
+      { failure: 'refusal', silence: 'connection failed' },
+      { failure: 'refusal', silence: 'the etcd service is Waiting' },
+      timedOut,
+    ]);
+  });
 });

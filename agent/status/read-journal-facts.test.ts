@@ -21,6 +21,7 @@ it('reports a corrupt journal instead of throwing', async () => {
   const world = new CliWorld();
   await world.files.writeAtomically('/journal', '{}\n', 0o600);
   expect(await readJournalFacts('/journal', spec, world)).toEqual({
+    failure: 'refusal',
     silence: expect.stringContaining('corrupt at line 1') as string,
   });
 });

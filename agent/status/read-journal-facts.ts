@@ -30,7 +30,7 @@ export async function readJournalFacts(
   } catch (thrown) {
     const fault = faultFrom(thrown);
     if (fault.kind === 'bug') throw fault;
-    return { silence: fault.message };
+    return { failure: 'refusal', silence: fault.message };
   }
 }
 

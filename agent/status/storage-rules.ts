@@ -10,7 +10,13 @@ export const storageRules: readonly StatusRule[] = [
     find({ storage }, { kubectl }) {
       if (storage === undefined || (!isNoResponse(storage) && storage.length > 0)) return [];
       const why = isNoResponse(storage) ? storage.silence : 'it lists no nodes';
-      return [{ says: `Cannot read volume status from LINSTOR: ${why}.`, next: kubectl('get linstorclusters') }];
+      return [
+        {
+          isUnknown: true,
+          says: `Cannot read volume status from LINSTOR: ${why}.`,
+          next: kubectl('get linstorclusters'),
+        },
+      ];
     },
   },
   {
@@ -24,8 +30,10 @@ export const storageRules: readonly StatusRule[] = [
         ),
       );
       if (first === undefined) return [];
+      const affected = (responseOf(storage) ?? []).filter(({ troubles }) => troubles.length > 0);
       return [
         {
+          machines: [...new Set(affected.flatMap(({ node }) => node ?? []))],
           says: `${first}${more.length === 0 ? '' : `; and ${more.length} more`}.`,
           next: rackwright('storage status'),
         },

@@ -14,7 +14,7 @@ interface Lease extends KubeObject {
 /** Lease annotation with the holder's process id, as returned by `Processes`. */
 const processKey = 'rackwright.dev/process';
 
-const leaseRef = {
+export const leaseRef = {
   apiVersion: 'coordination.k8s.io/v1',
   kind: 'Lease',
   metadata: { name: 'rackwright', namespace: 'kube-system' },

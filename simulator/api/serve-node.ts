@@ -10,6 +10,7 @@ import {
 } from '@grpc/grpc-js';
 import { merge } from '../network/message-queue.ts';
 import type { TalosNode } from '../node/talos-node.ts';
+import type { ResponseDelay } from './response-delay.ts';
 import { authorizeCall, type CallWithPeer, checkCertificateValidity, rolesOf } from './talos-access.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from './talos-call.ts';
 import { routeOf, type Target, unreachable } from './talos-routing.ts';
@@ -60,6 +61,7 @@ class MethodAdapter {
     const context = this.#contextOf(call, effects);
     const request = this.#method.methodKind === 'unary' ? call.request : call;
     const answer = async () => {
+      if (this.#node.responseDelay !== undefined) await this.#delay(this.#node.responseDelay, context);
       const route = this.#route(call);
       if (route.kind === 'one') return this.#message(await this.#ask(route.target, request, context));
       const all = await Promise.all(route.targets.map((target) => this.#askForMany(target, request, context)));
@@ -77,6 +79,7 @@ class MethodAdapter {
   readonly #answerStream = (call: Incoming & ServerWritableStream<Message, Message>): void => {
     const context = this.#contextOf(call, []);
     const answer = async () => {
+      if (this.#node.responseDelay !== undefined) await this.#delay(this.#node.responseDelay, context);
       const route = this.#route(call);
       const messages =
         route.kind === 'one'
@@ -92,6 +95,12 @@ class MethodAdapter {
       (reason: unknown) => call.emit('error', serviceError(reason)),
     );
   };
+
+  async #delay(delayOf: ResponseDelay, { signal }: TalosCall): Promise<void> {
+    const delay = delayOf(this.#method.name);
+    if (delay > 0) await this.#node.host.clock.sleep(delay, signal);
+    if (signal.aborted) throw new Refusal(status.CANCELLED, 'context canceled');
+  }
 
   #route(call: Incoming) {
     checkCertificateValidity(call, this.#node);

@@ -10,6 +10,7 @@ import {
   ServiceStateEventSchema,
 } from '../../talos/gen/machine/event_pb.ts';
 import type { PowerAction } from '../api/power-action.ts';
+import type { ResponseDelay } from '../api/response-delay.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
 import { resourcesOf } from '../resources/node-resources.ts';
@@ -41,6 +42,8 @@ export class TalosNode implements NodeView {
   /** The node is unreachable on the VIP until it reboots. */
   isUnreachableOnVip = false;
   isEtcdCutOff = false;
+  /** How long the Talos API waits before it handles a call, by method name. */
+  responseDelay: ResponseDelay | undefined;
   staticPods: NodeFacts['staticPods'] = {};
   /** New with each boot. */
   readonly bootId: string;

@@ -17,8 +17,9 @@ export function faultOfGrpc(error: Pick<ServiceError, 'code' | 'details'>, conte
   const { at, call, ended, redact = (text: string) => text } = context;
   const details = redact(stripGrpcBoilerplate(error.details));
   if (ended === 'signal') return talosCancelled({ at, call, reason: details });
-  if (ended === 'deadline') return talosUnreachable({ at, call, reason: 'no answer in time' });
-  return ruleFor({ code: error.code, call, details }).fault({ at, call, reason: details });
+  if (ended === 'deadline') return talosUnreachable({ at, call, reason: 'no answer in time' }, { isTimeout: true });
+  const isTimeout = error.code === status.DEADLINE_EXCEEDED || /ETIMEDOUT|context deadline exceeded/.test(details);
+  return ruleFor({ code: error.code, call, details }).fault({ at, call, reason: details }, { isTimeout });
 }
 
 const noConnectionPrefix = 'No connection established. ';

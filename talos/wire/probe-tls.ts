@@ -28,7 +28,7 @@ export function probeTls<Learned>(
 ): Promise<Learned> {
   const about = { at: hostAndPort(target), call: 'a TLS handshake' };
   const learned = Promise.withResolvers<Learned>();
-  const fail = (reason: string) => learned.reject(talosUnreachable({ ...about, reason }));
+  const fail = (reason: string) => learned.reject(talosUnreachable({ ...about, reason }, { isTimeout: late.aborted }));
   const late = AbortSignal.timeout(scaleTimeout(deadline));
   const either = signal === undefined ? late : AbortSignal.any([signal, late]);
   const onAbort = () =>

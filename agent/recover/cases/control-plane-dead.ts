@@ -2,7 +2,7 @@ import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { withoutClusterConfirmation } from '../../node/add/without-cluster-confirmation.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
-import { isNoResponse, responseOf } from '../../status/cluster-facts.ts';
+import { isKubeletAlive, isNoResponse, isTimeout, nodeOf } from '../../status/cluster-facts.ts';
 import { etcdMembership } from '../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
 
@@ -17,8 +17,10 @@ export const controlPlaneDead: RecoveryCase = {
     );
     if (!hasLeader || voting < majority || dead?.machine === undefined) return undefined;
     const { name, address, talos } = dead.machine;
-    const node = responseOf(facts.kubernetes)?.nodes.find((one) => one.name === name);
+    const node = nodeOf(facts, name);
+    const isConfirmed = facts.switches?.get(name) === 'off' || (node !== undefined && !isKubeletAlive(node));
     return {
+      ...(isTimeout(talos) && !isConfirmed && { isUnproven: true }),
       machine: name,
       says: `${name} is dead, but etcd has quorum: no data is lost, and ${describeFaultTolerance(voting - majority)}`,
       evidence: [

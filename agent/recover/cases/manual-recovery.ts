@@ -1,6 +1,7 @@
 import { defineFault } from '../../../core/fault.ts';
-import { isNoResponse, isRackUnreachable } from '../../status/cluster-facts.ts';
-import type { RecoveryCase, RecoveryFinding } from '../recovery-case.ts';
+import { isNoResponse, isRackUnreachable, isTimeout } from '../../status/cluster-facts.ts';
+import { describeUnreachableRack } from '../../status/describe-unreachable-rack.ts';
+import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from '../recovery-case.ts';
 
 export const manualRecovery = defineFault<{ says: string; remedy: string }>('agent/recovered-by-hand', {
   kind: 'operator',
@@ -20,16 +21,23 @@ export const recoverManually = (remedyOf: (finding: RecoveryFinding) => string):
 /** No machine is reachable, so the cause is outside the cluster. */
 export const rackUnreachable: RecoveryCase = {
   kind: 'rack-silent',
-  find({ machines }) {
+  find({ machines, kubernetes }) {
     if (!isRackUnreachable(machines)) return undefined;
-    const says = `All ${machines.length} machines are unreachable: they are powered off, or this computer cannot reach their network`;
+    const says = describeUnreachableRack({ machines, kubernetes });
     const evidence = machines.map(
       ({ name, address, talos }) => `${name}: ${address}: ${isNoResponse(talos) ? talos.silence : ''}`,
     );
     return { says, evidence: evidence.slice(0, 5) };
   },
-  recover: recoverManually(
-    () =>
-      "Check the power (rackwright rack on), the network switches and this computer's address in that network. Then run the same command again. If all machines are permanently lost: rackwright recover --case quorum-lost.",
-  ),
+  async recover(_rack, { says }, _policy, facts) {
+    throw manualRecovery({ says, remedy: unreachableRackRemedy(facts) });
+  },
 };
+
+function unreachableRackRemedy({ machines, kubernetes }: RecoveryFacts): string {
+  const isTimedOut = machines.some(({ talos }) => isTimeout(talos));
+  const retry = `Then run the same command again${isTimedOut ? ' with a longer --timeout' : ''}.`;
+  if (!isNoResponse(kubernetes)) return `Check that this computer can reach the machines on TCP port 50000. ${retry}`;
+  const check = `Check the power (rackwright rack on), the network switches and this computer's address in that network. ${retry}`;
+  return isTimedOut ? check : `${check} If all machines are permanently lost: rackwright recover --case quorum-lost.`;
+}

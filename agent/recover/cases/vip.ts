@@ -8,6 +8,7 @@ import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
 import { memberDeps } from '../../etcd/member/member-deps.ts';
 import type { RebootPolicy } from '../../power/reboot/run-reboot.ts';
 import { runReboot } from '../../power/reboot/run-reboot.ts';
+import { isNoResponse } from '../../status/cluster-facts.ts';
 import { inspectVip, type VipFacts } from '../inspect/inspect-vip.ts';
 import { vipCandidates } from '../inspect/vip-candidates.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
@@ -19,14 +20,20 @@ const failoverTimeout: Millis = seconds(90);
 const isDoubled = ({ holders }: VipFacts) => holders.length > 1;
 const isLost = ({ servedDirectlyBy }: VipFacts) => servedDirectlyBy.length > 0;
 const isVipHealthy = (vip: VipFacts) => !isDoubled(vip) && !isLost(vip);
-const evidenceOf = ({ holders, servedDirectlyBy }: VipFacts) => [
+const evidenceOf = ({ holders, servedDirectlyBy, timedOut = [] }: VipFacts) => [
   `the VIP is assigned to ${holders.join(' and ') || 'no control plane'}`,
   ...servedDirectlyBy.map((name) => `the Kubernetes API responds on ${name}`),
+  ...timedOut.map((name) => `${name} timed out`),
 ];
 
 const caseOf = (kind: string, says: string, isSo: (vip: VipFacts) => boolean): RecoveryCase => ({
   kind,
-  find: ({ vip }) => (vip !== undefined && isSo(vip) ? { says, evidence: evidenceOf(vip) } : undefined),
+  find({ vip, kubernetes }) {
+    if (vip === undefined || !isSo(vip)) return undefined;
+    // Kubernetes has just responded at the VIP, so a later timeout there shows only that it is slow.
+    const isUnproven = isSo === isLost && vip.isVipTimedOut === true && !isNoResponse(kubernetes);
+    return { says, evidence: evidenceOf(vip), isUnproven };
+  },
   recover: (rack, _finding, policy) => moveVip(rack, policy),
 });
 
@@ -50,7 +57,7 @@ async function moveVip(rack: OpenRack, policy: RebootPolicy): Promise<RunOutcome
     vip = await settledVip(rack);
   }
   if (pause.aborted) return { kind: 'interrupted' };
-  if (isVipHealthy(vip) && vip.holders.length === 1 && (await isKubernetesReachable(rack)))
+  if (isVipHealthy(vip) && vip.holders.length === 1 && !vip.timedOut?.length && (await isKubernetesReachable(rack)))
     return { kind: 'done', what: `${vip.holders.join()} holds the VIP, and the Kubernetes API responds there` };
   throw manualRecovery({
     says: `The VIP is still not working: ${evidenceOf(vip).join('; ')}`,

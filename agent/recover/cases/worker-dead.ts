@@ -1,7 +1,7 @@
 import { plural } from '../../../core/values/plural.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
-import { isNoResponse, responseOf } from '../../status/cluster-facts.ts';
+import { isKubeletAlive, isNoResponse, nodeOf, responseOf } from '../../status/cluster-facts.ts';
 import { proposeInService, proposeOutOfService } from '../out-of-service/propose-service.ts';
 import { replicateElsewhere } from '../out-of-service/replicate-elsewhere.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
@@ -13,12 +13,13 @@ import { perMachineCase } from './per-machine-case.ts';
  */
 export const workerDead: RecoveryCase = {
   kind: 'worker-dead',
-  find({ machines, kubernetes }) {
-    const nodes = responseOf(kubernetes)?.nodes ?? [];
-    for (const { name, role, address, talos } of machines) {
-      const node = nodes.find((one) => one.name === name);
-      if (role !== 'worker' || !isNoResponse(talos) || node?.problem === undefined || node.isOutOfService) continue;
+  find(facts) {
+    for (const { name, role, address, talos } of facts.machines) {
+      if (role !== 'worker' || !isNoResponse(talos)) continue;
+      const node = nodeOf(facts, name);
+      if (node?.problem === undefined || node.isOutOfService) continue;
       return {
+        ...(talos.failure === 'timeout' && isKubeletAlive(node) && { isUnproven: true }),
         machine: name,
         says: `${name} is dead: its pods are stuck, and so are pods that need its volumes`,
         evidence: [`${address}: ${talos.silence}`, `Kubernetes: ${node.problem}`],

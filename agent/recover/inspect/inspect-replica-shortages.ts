@@ -10,19 +10,19 @@ import { readShortages } from '../out-of-service/replicate-elsewhere.ts';
 export async function inspectReplicaShortages(
   rack: OpenRack,
   { kubernetes, storage }: Pick<ClusterFacts, 'kubernetes' | 'storage'>,
-): Promise<ReadonlyMap<string, readonly string[]>> {
+): Promise<{ readonly shortages: ReadonlyMap<string, readonly string[]>; readonly unknown: readonly string[] }> {
+  const unknown: string[] = [];
   const shortages = new Map<string, readonly string[]>();
   for (const { name, isOutOfService, problem } of responseOf(kubernetes)?.nodes ?? []) {
     if (storage === undefined || isOutOfService !== true || problem === undefined) continue;
-    const found = await readShortages(rack, name).catch((thrown: unknown) => {
-      const reason = `Cannot determine which volumes lack replicas without ${name}: ${faultFrom(thrown).message}.`;
-      rack.options.emit({ type: 'plan.doubted', reason });
-      return [];
-    });
-    shortages.set(
-      name,
-      found.map(({ resource }) => resource),
-    );
+    try {
+      shortages.set(
+        name,
+        (await readShortages(rack, name)).map(({ resource }) => resource),
+      );
+    } catch (thrown) {
+      unknown.push(`cannot read which volumes lack replicas without ${name}: ${faultFrom(thrown).message}`);
+    }
   }
-  return shortages;
+  return { shortages, unknown };
 }

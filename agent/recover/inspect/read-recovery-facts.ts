@@ -1,3 +1,4 @@
+import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
@@ -7,7 +8,7 @@ import { isOtherMachine } from '../../node/replace/needs-removal.ts';
 import { isRemoved, slotOf } from '../../node/replace/slot-of.ts';
 import { findReturned } from '../../node/returned/find-returned.ts';
 import { isRebooting } from '../../power/reboot/run-reboot.ts';
-import { isNoResponse, type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
+import { isNoResponse, isTimeout, type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
 import { readClusterFacts } from '../../status/read-cluster-facts.ts';
 import { readJournalFacts } from '../../status/read-journal-facts.ts';
 import type { RecoveryFacts } from '../recovery-case.ts';
@@ -29,13 +30,19 @@ export async function readRecoveryFacts(rack: OpenRack): Promise<RecoveryFacts> 
     ({ role }, at) => role === 'controlplane' && responseOf(answers.machines[at]?.talos) !== undefined,
   );
   const slowOf = (entry: MachineSpec) =>
-    cluster.talos(entry, (client) => readSlowSyncs(client, ports.clock.now().getTime(), stop)).catch(() => []);
+    cluster
+      .talos(entry, (client) => readSlowSyncs(client, ports.clock.now().getTime(), stop))
+      .catch((thrown: unknown) =>
+        // Talos has no log for an etcd that never started.
+        faultFrom(thrown).isTimeout ? undefined : [],
+      );
   const [machines, vip, switches, slow] = await Promise.all([
     Promise.all(answers.machines.map((machine) => findInMaintenanceMode(rack, machine))),
     inspectVip(rack, answering),
     inspectPowerStates(rack, answers.machines),
     Promise.all(answering.map(async (entry) => [entry.name, await slowOf(entry)] as const)),
   ]);
+  const replicas = await inspectReplicaShortages(rack, answers);
   const names = spec.machines.map(({ name }) => name);
   return {
     ...{ ...answers, machines, vip, switches },
@@ -44,9 +51,17 @@ export async function readRecoveryFacts(rack: OpenRack): Promise<RecoveryFacts> 
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
     installing: names.filter((name) => memory.installOf(name).isUncertain),
     returned: await findReturned(rack, responseOf(answers.kubernetes)?.nodes ?? []),
-    shortages: await inspectReplicaShortages(rack, answers),
+    shortages: replicas.shortages,
     badAccess: await inspectAccess(rack),
-    slowSyncs: new Map(slow),
+    slowSyncs: new Map(slow.flatMap(([name, waits]) => (waits === undefined ? [] : [[name, waits] as const]))),
+    unknown: [
+      ...slow.filter(([, waits]) => waits === undefined).map(([name]) => `the etcd log of ${name} timed out`),
+      ...(vip.timedOut ?? []).map((name) => `the addresses of ${name} timed out`),
+      ...(vip.isVipTimedOut === true && !isNoResponse(answers.kubernetes)
+        ? ['the readiness check at the VIP timed out']
+        : []),
+      ...replicas.unknown,
+    ],
   };
 }
 
@@ -61,5 +76,6 @@ async function findInMaintenanceMode(rack: OpenRack, machine: MachineFacts): Pro
   const slot = slotOf(rack, entry);
   if (isRemoved(rack, entry.name) || (slot.past.isConfirmed && isOtherMachine(slot))) return machine;
   const seen = await machineFinder({ ...rackFile, ...rack.watch })(entry, stop).catch(() => undefined);
-  return seen?.mode === 'maintenance' ? { ...machine, talos: { ...seen, stage: 'maintenance' } } : machine;
+  if (seen?.mode === 'maintenance') return { ...machine, talos: { ...seen, stage: 'maintenance' } };
+  return seen?.address === entry.address && isTimeout(machine.talos) ? { ...machine, talos: seen } : machine;
 }

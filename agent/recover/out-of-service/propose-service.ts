@@ -43,8 +43,9 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
   return {
     view,
     // Confirm unreachability first: Kubernetes force-detaches the volumes, so a machine that is still running would
-    // write alongside the next user.
-    ensureReady: async () => outcomeOf(await rack.execute(plan.slice(0, 1))),
+    // write alongside the next user. With --yes the plan's own first step does that, so that a missing --confirm is
+    // reported at once.
+    ensureReady: async () => (approval.yes ? undefined : outcomeOf(await rack.execute(plan.slice(0, 1)))),
     ask() {
       if (fence !== undefined) return requestApproval(view, [], approval);
       const reason = `Cannot verify that ${name} is powered off: make sure of that yourself. If it is still running, it keeps writing to volumes that another machine will open.`;

@@ -3,7 +3,8 @@ import type { ClusterFacts, EtcdMemberView, MachineFacts, NodeFacts } from '../c
 /** Facts of a healthy cluster with three control planes and one worker, for tests to modify. */
 export const talosVersion = 'v1.13.9';
 export const running = { stage: 'running', isReady: true, unmetConditions: [], version: talosVersion };
-export const noResponse = { silence: 'no response' };
+export const noResponse = { failure: 'refusal', silence: 'no response' } as const;
+export const timedOut = { failure: 'timeout', silence: 'timed out after 10s' } as const;
 export const members = [1, 2, 3].map((id) => ({ id: BigInt(id), hostname: `cp-${id}`, isLearner: false }));
 export const memberView = (id: number): EtcdMemberView => ({ id: BigInt(id), hasLeader: true, errors: [], members });
 export const leaderless = (id: number) => ({ id: BigInt(id), hasLeader: false, errors: ['etcdserver: no leader'] });

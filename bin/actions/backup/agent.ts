@@ -55,7 +55,11 @@ function createStatusPoller(path: string, flags: Pick<RackFlags, 'state'>, world
     const lines = await checkStatus(job, world);
     if (comparedAt === undefined || world.clock.monotonic() - comparedAt >= driftCheckInterval) {
       const stateDirectory = await findState(path, flags, world);
-      drift = driftLines(await checkDrift({ ...job, stateDirectory }, world), `rackwright diff ${quoteArgument(path)}`);
+      drift = driftLines(
+        await checkDrift({ ...job, stateDirectory }, world),
+        `rackwright diff ${quoteArgument(path)}`,
+        drift,
+      );
       comparedAt = world.clock.monotonic();
     }
     return [...lines, ...drift];

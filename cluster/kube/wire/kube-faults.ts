@@ -85,8 +85,8 @@ export function faultFromResponse(request: RequestContext, code: number, status:
 }
 
 /** The fault for a request that got no response. */
-export function unreachableFault(request: RequestContext, why: string): Fault {
-  return unreachable({ ...request, why });
+export function unreachableFault(request: RequestContext, why: string, more: { isTimeout?: boolean } = {}): Fault {
+  return unreachable({ ...request, why }, more);
 }
 
 /** Lists each field manager conflict as the API reports it: the manager and the field. */

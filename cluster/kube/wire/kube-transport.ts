@@ -108,7 +108,8 @@ export function openTransport(kubeconfigText: string, at?: string): KubeTranspor
       // The idle connections lead to the same server, which may be gone.
       for (const socket of Object.values(pool.freeSockets).flat()) socket?.destroy();
       if (signal?.aborted === true) throw unreachableFault(context, 'the request was cancelled');
-      throw unreachableFault(context, late.aborted ? `timed out after ${deadline / 1000} s` : rootCauseMessage(thrown));
+      const why = late.aborted ? `timed out after ${deadline / 1000} s` : rootCauseMessage(thrown);
+      throw unreachableFault(context, why, { isTimeout: late.aborted || why.includes('ETIMEDOUT') });
     }
   };
 

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import type { StatusLine } from '../../../core/status-line.ts';
-import { minutes } from '../../../core/values/millis.ts';
+import { minutes, seconds } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { startTestRack } from '../harness/start-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 
-it('runs alongside `up`, reports a healthy cluster, and reports lost quorum within 5 s of two control planes losing power', async () => {
+it('runs alongside `up`, reports a healthy cluster also when it is slow, and reports lost quorum within 5 s of two control planes losing power', async () => {
   const testRack = await startTestRack({
     number: 186,
     speed: 20,
@@ -40,6 +40,17 @@ it('runs alongside `up`, reports a healthy cluster, and reports lost quorum with
     const none = await testRack.run(['logs', 'cp-1', 'rack.yaml', '--service', 'etcs'], { isPlain: true });
     expect(none).toMatchObject({ exitCode: 1, out: '' });
     expect(none.err).toContain('log "etcs" was not registered');
+
+    const machines = ['cp-1', 'cp-2', 'cp-3', 'node-1'].map((name) => testRack.rack.machine(name));
+    for (const machine of machines) machine.delayResponses(() => seconds(4));
+    expect((await status()).exitCode).toBe(0);
+    for (const machine of machines) machine.delayResponses((method) => seconds(method === 'EtcdStatus' ? 30 : 0));
+    const slow = await status();
+    expect(slow.exitCode).toBe(2);
+    expect(slow.lines[0]).toMatchObject({ severity: 'warning', kind: 'etcd-silent', isUnknown: true });
+    expect((await testRack.run(['status', '--timeout', '1m'], { isPlain: true })).exitCode).toBe(0);
+    for (const machine of machines) machine.delayResponses(undefined);
+    expect(await testRack.journal()).toEqual(journal);
 
     for (const name of ['cp-2', 'cp-3']) await testRack.rack.machine(name).powerOff();
     const before = testRack.clock.monotonic();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { minutes } from '../../../core/values/millis.ts';
+import { minutes, seconds } from '../../../core/values/millis.ts';
 import { expectExit, faultsOf } from '../harness/expect-exit.ts';
 import { followRunbook } from '../harness/follow-runbook.ts';
 import type { CommandRun } from '../harness/start-test-rack.ts';
@@ -19,6 +19,13 @@ describe('rackwright recover', () => {
       const well = await testRack.run(['recover', '--override', 'others-well=is one of its gates']);
       expectExit(well, 0);
       expect(found(well)).toEqual([]);
+
+      const controlPlanes = ['cp-1', 'cp-2', 'cp-3'].map((name) => testRack.rack.machine(name));
+      for (const one of controlPlanes) one.delayResponses((method) => seconds(method === 'EtcdStatus' ? 30 : 0));
+      const slow = await testRack.run(['recover', ...yes]);
+      expectExit(slow, 6, 'agent/state-unknown');
+      expect(found(slow)).toEqual([]);
+      for (const one of controlPlanes) one.delayResponses(undefined);
 
       await testRack.rack.machine('cp-2').powerOff();
       const shown = await testRack.run(['recover', '--dry-run']);

@@ -128,6 +128,7 @@ const facts: RackFacts = {
         severity: 'warning',
         part: 'kubernetes',
         kind: 'node-cordoned',
+        machines: ['node-1'],
         says: 'Node node-1 is cordoned for an upgrade.',
       },
       { severity: 'ok', part: 'etcd', kind: 'summary', says: '3/3 members healthy, quorum 2.' },

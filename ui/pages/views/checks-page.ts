@@ -55,7 +55,7 @@ function missingDataWarning({ checks, gates, rackFile }: RackFacts): string | un
 export function checkRows({ checks, gates, run, rackFile }: RackFacts, about?: string): readonly PageRow[] {
   const isMeant = (names: readonly (string | undefined)[]) => about === undefined || names.includes(about);
   return [
-    ...(checks.value ?? []).filter(({ says }) => isMeant(says.split(/[^\w-]+/))).map(lineOfStatus),
+    ...(checks.value ?? []).filter(({ machines = [] }) => isMeant(machines)).map(lineOfStatus),
     ...run.failedChecks.filter(({ machine }) => isMeant([machine])).map((one) => lineOfCheck(one, run, rackFile)),
     ...(gates.value ?? [])
       .filter(({ machines, status }) => about === undefined || (status !== 'pass' && isMeant(machines)))

@@ -23,7 +23,13 @@ const listed = (what: string) => ({
 
 it('shows the checks, storage and journal of this machine only', () => {
   const warn = (name: string) =>
-    ({ severity: 'warning', part: 'kubernetes', kind: 'cordoned', says: `No pod goes to ${name}.` }) as const;
+    ({
+      severity: 'warning',
+      part: 'kubernetes',
+      kind: 'cordoned',
+      machines: [name],
+      says: `No pod goes to ${name}.`,
+    }) as const;
   const checks = { value: [warn('node-1'), warn('node-10')] };
   const text = show('node-1', { checks, storage: listed('a pool'), journal: listed('an entry') });
   expect(text).toMatch(/Checks:\n.*No pod goes to node-1[^]*Storage:\n +a pool of node-1[^]*an entry of node-1/);

@@ -2,7 +2,7 @@ import { runProposal } from '../../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../../rack/run/propose-steps.ts';
 import { memberDeps } from '../../../etcd/member/member-deps.ts';
 import { stuckMemberPlan } from '../../../etcd/member/stuck-member-plan.ts';
-import { responseOf } from '../../../status/cluster-facts.ts';
+import { isTimeout, responseOf } from '../../../status/cluster-facts.ts';
 import { type EtcdMemberState, etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase, RecoveryFacts } from '../../recovery-case.ts';
 
@@ -10,7 +10,9 @@ function stuckOf(facts: RecoveryFacts) {
   const { members, hasLeader } = etcdMembership(facts);
   const isDown = ({ voice, machine }: EtcdMemberState) =>
     voice === undefined && ['running', 'booting'].includes(responseOf(machine?.talos)?.stage ?? '');
-  const seat = members.find(({ isLearner }) => isLearner) ?? members.find(isDown);
+  const down = members.filter(isDown);
+  const seat =
+    members.find(({ isLearner }) => isLearner) ?? down.find(({ machine }) => !isTimeout(machine?.etcd)) ?? down[0];
   return hasLeader && seat?.id !== undefined ? { ...seat, id: seat.id } : undefined;
 }
 
@@ -25,6 +27,7 @@ export const etcdMemberStuck: RecoveryCase = {
     return (
       seat && {
         ...(seat.machine && { machine: seat.machine.name }),
+        isUnproven: !seat.isLearner && isTimeout(seat.machine?.etcd),
         says: `etcd is waiting for ${seat.name}; until then no other control plane can join or go down`,
         evidence: [seat.isLearner ? 'it is a learner' : 'Talos is reachable, but etcd is not'],
       }

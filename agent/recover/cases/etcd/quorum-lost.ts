@@ -1,4 +1,4 @@
-import { isNoResponse, responseOf } from '../../../status/cluster-facts.ts';
+import { isNoResponse, isTimeout, responseOf } from '../../../status/cluster-facts.ts';
 import { etcdMembership } from '../../../status/etcd-membership.ts';
 import type { RecoveryCase } from '../../recovery-case.ts';
 import { runRestore } from '../../restore/run-restore.ts';
@@ -11,12 +11,20 @@ export const quorumLost: RecoveryCase = {
     const controlPlanes = facts.machines.filter(({ role }) => role === 'controlplane');
     const answering = members.filter(({ voice }) => voice !== undefined);
     if (hasLeader || answering.length >= majority || facts.restore === 'told') return undefined;
+    const isUnproven = controlPlanes.some(
+      ({ name, talos, etcd }) => (isTimeout(talos) || isTimeout(etcd)) && facts.switches?.get(name) !== 'off',
+    );
+    // The API server needs quorum to read the nodes, which outweighs missing responses.
+    const isFirsthand = !isUnproven && controlPlanes.some(({ talos }) => !isNoResponse(talos));
+    if (!isFirsthand && !isNoResponse(facts.kubernetes)) return undefined;
     return {
+      isUnproven,
       says: `etcd quorum lost: ${answering.length}/${members.length} members reachable, ${majority} required. Workloads keep running, but nothing in the cluster can change`,
       evidence: controlPlanes.map(({ name, address, talos, etcd }) => {
         const own = responseOf(etcd);
         if (own !== undefined) return `${name}: its etcd responds, but has no leader`;
-        if (!isNoResponse(talos)) return `${name}: Talos is reachable, but etcd is not`;
+        if (!isNoResponse(talos))
+          return `${name}: Talos is reachable, but etcd ${isTimeout(etcd) ? 'timed out' : 'is not'}`;
         const isOn = (facts.switches?.get(name) ?? 'off') !== 'off';
         return `${name}: ${address}: ${talos.silence}${isOn ? '; its power control reports on, so it may be healthy behind a network fault' : ''}`;
       }),
