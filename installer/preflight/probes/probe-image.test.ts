@@ -67,6 +67,12 @@ describe('probeImage', () => {
     expect(await probeImage(image, mirrors(true), gone.ask, never)).toEqual({ kind: 'there' });
     expect(await probeImage(image, mirrors(false), gone.ask, never)).toMatchObject({ kind: 'missing' });
   });
+
+  it('appends /v2 to a mirror endpoint only when it lacks it, as Talos does', async () => {
+    const mirrors = { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000/v2/'], fallback: false } };
+    const { ask } = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
+    expect(await probeImage(image, { mirrors }, ask, never)).toEqual({ kind: 'there' });
+  });
 });
 
 describe('firstHostOf', () => {

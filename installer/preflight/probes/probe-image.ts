@@ -60,7 +60,7 @@ function endpointsOf(host: string, registries: RackSpec['registries']): readonly
   const mirror = registries?.mirrors[host] ?? registries?.mirrors['*'];
   const endpoints = (mirror?.endpoints ?? []).map((endpoint) => {
     const base = endpoint.replace(/\/$/, '');
-    return mirror?.overridePath === true ? base : `${base}/v2`;
+    return mirror?.overridePath === true || base.endsWith('/v2') ? base : `${base}/v2`;
   });
   const own = `https://${host === 'docker.io' ? 'registry-1.docker.io' : host}/v2`;
   return mirror === undefined || mirror.fallback ? [...endpoints, own] : endpoints;
