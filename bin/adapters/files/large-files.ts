@@ -8,6 +8,7 @@ import { errorCodeOf } from '../system-error.ts';
 import { withFileFaults } from './file-faults.ts';
 import { readableFile } from './node-files.ts';
 import { openFile } from './open-file.ts';
+import { throwawayCipher } from './throwaway-cipher.ts';
 
 const appendFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
@@ -70,12 +71,13 @@ export const largeFilesFor = (caller?: SudoUser): LargeFiles => ({
         const handle = await open(place, constants.O_RDWR | constants.O_CREAT | constants.O_EXCL, 0o600);
         try {
           await rm(place);
+          const cipher = throwawayCipher();
           let sizeBytes = 0;
           for await (const bytes of content) {
-            await writeAll(handle, bytes);
+            await writeAll(handle, cipher(bytes, sizeBytes));
             sizeBytes += bytes.length;
           }
-          return readableFile(handle, sizeBytes, name);
+          return readableFile(handle, sizeBytes, name, cipher);
         } catch (thrown) {
           await handle.close();
           throw thrown;

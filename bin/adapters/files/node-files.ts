@@ -142,7 +142,12 @@ async function openToAppend(caller: SudoUser | undefined, place: string, flags: 
 }
 
 /** Wraps an open file handle of known size and `revision`. */
-export function readableFile(handle: FileHandle, sizeBytes: number, revision: string): ReadableFile {
+export function readableFile(
+  handle: FileHandle,
+  sizeBytes: number,
+  revision: string,
+  decrypt = (bytes: Uint8Array, _offsetBytes: number): Uint8Array => bytes,
+): ReadableFile {
   const read = async (offsetBytes: number, lengthBytes: number) => {
     const bytes = new Uint8Array(lengthBytes);
     let filled = 0;
@@ -151,7 +156,7 @@ export function readableFile(handle: FileHandle, sizeBytes: number, revision: st
       if (bytesRead === 0) break;
       filled += bytesRead;
     }
-    return bytes.subarray(0, filled);
+    return decrypt(bytes.subarray(0, filled), offsetBytes);
   };
   return {
     sizeBytes,
