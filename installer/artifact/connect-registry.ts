@@ -8,7 +8,7 @@ export const registryRefused = defineFault<{ url: string; why: string }>('instal
   title: ({ url, why }) => `Request to the registry ${url} failed: ${why}`,
   state: () => 'The tag points to a complete artifact or to none, so Flux never sees a partial one.',
   remedy: () =>
-    'Check that RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD belong to an account with push access, then push again.',
+    'Log in with an account that has push access, by docker login or RACKWRIGHT_REGISTRY_USER and RACKWRIGHT_REGISTRY_PASSWORD, then push again.',
 });
 
 export interface RegistryTarget {

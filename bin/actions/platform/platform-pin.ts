@@ -16,7 +16,9 @@ export interface PinFlags {
 export const platformPin = (path: string, { trust }: PinFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
     const { spec, directory, artifacts } = await readArtifacts(path, world);
-    const site = { spec, login: registryLogin(world), askHttp: world.askHttp, openHttp: world.openHttp };
+    const charts = spec.platform?.source?.charts;
+    const login = charts === undefined ? undefined : await registryLogin(charts, world);
+    const site = { spec, login, askHttp: world.askHttp, openHttp: world.openHttp };
     const { pins, unanswered, trusted } = await pinArtifacts(
       { artifacts, isTrusted: trust },
       site,

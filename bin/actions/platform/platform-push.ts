@@ -39,7 +39,7 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
     }
     const own = from === undefined ? undefined : await readUserManifests(resolve(world.workingDirectory, from), world);
     const artifact = await platformArtifact(spec, own);
-    const login = registryLogin(world);
+    const login = await registryLogin(source.url, world);
     const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];
     await pushServiceCharts(spec, wish, world.openHttp, signal);
     const is = await pushArtifact(artifact, wish, world.openHttp, signal);
