@@ -23,6 +23,7 @@ export const nodeWorld: World = {
     (await import('./adapters/sockets/http/request-pinned.ts')).askPinned(call, signal),
   knockUdp: async (...asked) => (await import('./adapters/sockets/udp/probe-udp.ts')).knockUdp(...asked),
   openHttp: async (call, signal) => (await import('./adapters/sockets/http/open-http.ts')).openHttp(call, signal),
+  findAwsCredentials: async () => (await import('./adapters/host/aws-credentials.ts')).findAwsCredentials(),
   runProgram: async (call, signal) =>
     (await import('./adapters/host/run-program.ts')).runProgramFor(caller)(call, signal),
   largeFiles: largeFilesFor(caller),

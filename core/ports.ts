@@ -181,14 +181,14 @@ export type ProbeUdp = (to: Endpoint, sizeBytes: number, signal: AbortSignal) =>
 
 /** A request whose body or response is too large for memory. */
 export interface HttpDownloadCall {
-  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   /** Sent instead of `body`. */
   readonly bytes?: Uint8Array<ArrayBuffer>;
-  /** Sent instead of `body`, with its length. */
-  readonly file?: ReadableFile;
+  /** The caller retries by itself. Otherwise an idempotent request is retried with backoff. */
+  readonly isSingleAttempt?: true;
 }
 
 export interface HttpDownload {
@@ -247,8 +247,8 @@ export interface LargeFiles {
   /** Names of the files in a directory; empty if it does not exist. */
   list(folder: string): Promise<readonly string[]>;
   /**
-   * Spools `content` to an unlinked file on the directory's filesystem. It disappears when closed or when this process
-   * exits.
+   * Spools `content` to an unlinked file on the directory's filesystem, encrypted with a key that exists only in
+   * memory. It disappears when closed or when this process exits.
    */
   scratch(folder: string, content: AsyncIterable<Uint8Array>): Promise<ReadableFile>;
 }
@@ -274,3 +274,12 @@ export interface HostClock {
   /** Whether the system reports its clock as synchronized; `undefined` if unknown. */
   isClockSynchronized(): Promise<boolean | undefined>;
 }
+
+export interface AwsCredentials {
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+  readonly sessionToken?: string;
+}
+
+/** Finds credentials where the AWS CLI does. Rejects with the reason when there are none. */
+export type FindAwsCredentials = () => Promise<AwsCredentials>;

@@ -90,12 +90,18 @@ export const directoryLocked = defineFault<{ directory: string; pid: number }>('
     `Wait for process ${pid} to exit, or stop it with Ctrl-C in its terminal, then run the command again.`,
 });
 
-export const httpRequestFailed = defineFault<{ url: string; why: string }>('platform/http-unanswered', {
-  kind: 'environment',
-  title: ({ url, why }) => `Request to ${url} failed: ${why}`,
-  state: () => 'Nothing was downloaded.',
-  remedy: () => 'Check that the server is running and that this host has a route to it.',
-});
+export const httpRequestFailed = defineFault<{ url: string; why: string; isCertificateError?: boolean }>(
+  'platform/http-unanswered',
+  {
+    kind: 'environment',
+    title: ({ url, why }) => `Request to ${url} failed: ${why}`,
+    state: () => 'Nothing was downloaded.',
+    remedy: ({ isCertificateError }) =>
+      isCertificateError
+        ? 'If the server has a private CA, add it to the CA store of this computer, or name its PEM file in NODE_EXTRA_CA_CERTS.'
+        : 'Check that the server is running and that this host has a route to it, or set HTTPS_PROXY.',
+  },
+);
 
 export const certificateUntrusted = defineFault<{ url: string; shown: string; wanted: string | undefined }>(
   'platform/certificate-unknown',

@@ -4,6 +4,7 @@ import type {
   FetchHttp,
   FetchPinned,
   Files,
+  FindAwsCredentials,
   InScratchFolder,
   LargeFiles,
   Network,
@@ -37,6 +38,7 @@ export interface World {
   readonly askPinned: FetchPinned;
   readonly knockUdp: ProbeUdp;
   readonly openHttp: OpenHttp;
+  readonly findAwsCredentials?: FindAwsCredentials;
   readonly runProgram: RunProgram;
   readonly largeFiles: LargeFiles;
   readonly inScratchFolder: InScratchFolder;

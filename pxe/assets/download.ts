@@ -13,6 +13,7 @@ export interface DownloadPorts {
 
 const tries = 5;
 const initialBackoff = 1000;
+const maxRetryAfter = 60_000;
 
 /**
  * Downloads a file to `path`, which is complete when this resolves. Resumes a partial download from an earlier attempt
@@ -50,12 +51,16 @@ async function downloadRemainder(url: string, path: string, ports: DownloadPorts
   const partialBytes = tag === undefined ? 0 : await sizeOf(files, path);
   const headers: Record<string, string> =
     tag === undefined || partialBytes === 0 ? {} : { range: `bytes=${partialBytes}-`, 'if-range': tag };
-  const answer = await openHttp({ method: 'GET', url, headers }, signal);
+  const answer = await openHttp({ method: 'GET', url, headers, isSingleAttempt: true }, signal);
   if (answer.status === 416) {
     await largeFiles.remove(path);
     return 'the partial download is longer than the file';
   }
-  if (answer.status >= 500 || answer.status === 429) return `the server returned HTTP ${answer.status}`;
+  if (answer.status >= 500 || answer.status === 429) {
+    const retryAfter = Number(answer.headers['retry-after']);
+    if (retryAfter > 0) await ports.clock.sleep(millis(Math.min(retryAfter * 1000, maxRetryAfter)), signal);
+    return `the server returned HTTP ${answer.status}`;
+  }
   const range = /^bytes (\d+)-\d+\/(\d+)$/.exec(answer.headers['content-range'] ?? '');
   const isResumed = answer.status === 206 && partialBytes > 0 && Number(range?.[1]) === partialBytes;
   if (answer.status !== 200 && !isResumed) {

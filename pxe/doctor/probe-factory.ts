@@ -13,7 +13,7 @@ export async function probeFactory(
   const controller = new AbortController();
   const timedOut = clock.sleep(patience, controller.signal).then(() => 'timed out');
   const url = `${factory.replace(/\/+$/, '')}/versions`;
-  const answer = openHttp({ method: 'GET', url }, controller.signal).then(
+  const answer = openHttp({ method: 'GET', url, isSingleAttempt: true }, controller.signal).then(
     ({ status }) => (status === 200 ? undefined : `returned HTTP ${status}`),
     (thrown: unknown) => `is unreachable (${faultFrom(thrown).message})`,
   );

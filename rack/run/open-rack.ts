@@ -9,6 +9,7 @@ import type {
   FetchHttp,
   FetchPinned,
   Files,
+  FindAwsCredentials,
   HostClock,
   Network,
   OpenHttp,
@@ -48,6 +49,7 @@ export interface RackPorts extends CachePorts {
   readonly askHttp: FetchHttp;
   readonly knockUdp: ProbeUdp;
   readonly openHttp: OpenHttp;
+  readonly findAwsCredentials?: FindAwsCredentials;
   readonly runProgram: RunProgram;
   readonly askPinned: FetchPinned;
   /** The local host. */

@@ -13,7 +13,7 @@ export function renderCliReference(program: Command): string {
   const link = ({ path }: { readonly path: string }) => `[${path}](#rackwright-${path.replaceAll(' ', '-')})`;
   return `${[
     '# CLI reference',
-    '<!-- Generated from bin/commands. Update with: npx vitest run --project unit -u reference -->',
+    '<!-- Generated from bin/commands. Update with: npx vitest run --project unit reference --update -->',
     'Without a command, `rackwright` opens the [TUI](tui.md). See also [exit codes](exit-codes.md), [fault codes](faults.md) and\n[environment variables](environment.md).',
     markdownTable(
       ['Group', 'Commands'],

@@ -15,7 +15,7 @@ export function renderFaultReference(faults: readonly FaultText[]): string {
   const sorted = faults.toSorted((a, b) => (a.code < b.code ? -1 : 1));
   return `${[
     '# Fault codes',
-    '<!-- Generated from the calls of defineFault. Update with: npx vitest run --project unit -u reference -->',
+    '<!-- Generated from the calls of defineFault. Update with: npx vitest run --project unit reference --update -->',
     introduction,
     markdownTable(['Kind', 'Meaning'], kinds),
     ...[...Map.groupBy(sorted, ({ code }) => code.replace(/\/.*/, ''))].flatMap(([prefix, group]) => [

@@ -14,6 +14,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^agent\/(disruption|upgrade)\//, /^test\/(sim\/upgrade\/|peers\/kwok\/upgrade)/],
   [/^agent\/(recover|node)\//, /^test\/(sim\/recover\/|peers\/kwok\/restore|sim\/.*(reset|wipe))/],
   [/^agent\/(status|daemon)\//, /^test\/sim\/.*(status|agent|diff)/],
+  [/^bin\/adapters\/sockets\/http\//, /^test\/.*(backup-bucket|platform\/(pin|push))/],
   [/^agent\/rotate\//, /^test\/sim\/.*rotate/],
   [/^docs\/runbooks\//, /^test\/sim\/recover\//],
 ];

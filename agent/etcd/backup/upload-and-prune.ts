@@ -1,8 +1,8 @@
 import type { Files, LargeFiles } from '../../../core/ports.ts';
 import type { RetentionPolicy } from '../../../core/rack-spec/keys/backups.ts';
 import type { EtcdBackup } from './back-up-etcd.ts';
+import type { Bucket } from './bucket/bucket.ts';
 import { copyToBucket, pruneBucketBackups } from './bucket/copy-to-bucket.ts';
-import type { Bucket } from './bucket/open-bucket.ts';
 import { recordingFailure } from './drill/last-failure.ts';
 import { pruneBackups } from './list-backups.ts';
 

@@ -9,8 +9,8 @@ export interface BackupPorts {
 }
 
 /**
- * Decrypts a backup and verifies the whole snapshot. The plaintext exists only in an unlinked file, which disappears
- * however the process ends. `name` is used in fault messages. Faults: `talos/secrets-locked`,
+ * Decrypts a backup and verifies the whole snapshot. No plaintext reaches the disk.
+ * `name` is used in fault messages. Faults: `talos/secrets-locked`,
  * `cluster/etcd-snapshot-damaged`.
  */
 export async function verifyBackup(

@@ -1,7 +1,8 @@
 import { backupDirectoryIn, fetchBackup, rackBucket } from '../../../agent/index.ts';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
-import { printLines } from '../../session/printing/print-lines.ts';
+import { printable } from '../../../ui/index.ts';
+import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
@@ -26,9 +27,11 @@ export const fetchNewest = (rackPath: string, flags: { readonly state?: string }
     const identities = await readIdentities(place.identityPath, world.files);
     const interrupt = new AbortController();
     const removeHandler = world.onInterrupt(() => interrupt.abort());
+    const onCorrupt = (address: string, { message }: Error) =>
+      void world.err.write(`warning: skipped ${printable(`${address}: ${message}`, plainStyleOf(world))}\n`);
     try {
       const { path } = await fetchBackup(
-        { rack: spec.name, bucket, folder, identities, signal: interrupt.signal },
+        { rack: spec.name, bucket, folder, identities, signal: interrupt.signal, onCorrupt },
         world,
       );
       printLines(world, [path]);

@@ -8,7 +8,7 @@ export interface RetentionPolicy {
   readonly days?: number | undefined;
 }
 
-/** An S3-compatible bucket, addressed path-style (`ENDPOINT/NAME/OBJECT`). */
+/** An S3-compatible bucket. */
 const bucket = z.strictObject({
   endpoint: z
     .string()
@@ -25,6 +25,10 @@ const bucket = z.strictObject({
     .regex(/^[a-z0-9-]+$/, { error: 'must be a region such as eu-central-1' })
     .default('us-east-1')
     .describe('S3 region. Most servers other than AWS accept any value.'),
+  addressing: z
+    .enum(['path', 'virtual-hosted'])
+    .optional()
+    .describe('Whether the bucket name is part of the URL path (the default) or of the host name.'),
 });
 
 export type BucketSettings = z.output<typeof bucket>;

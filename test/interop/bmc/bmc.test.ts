@@ -77,7 +77,7 @@ describe('a third-party BMC', () => {
       ]),
     ).toEqual(['switch-on/cp-1']);
     expect([await power.status(signal), await other.status(signal)]).toEqual(['on', 'off']);
-    await run([powerOffStep({ ...common, name: 'cp-1', power, how: 'hard' })]);
+    await run([powerOffStep({ ...common, name: 'cp-1', power })]);
     expect(await power.status(signal)).toBe('off');
   });
 

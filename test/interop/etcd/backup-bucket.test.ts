@@ -4,16 +4,16 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Bucket } from '../../../agent/etcd/backup/bucket/bucket.ts';
 import {
   copyToBucket,
   listBucketBackups,
   pruneBucketBackups,
 } from '../../../agent/etcd/backup/bucket/copy-to-bucket.ts';
 import { fetchBackup } from '../../../agent/etcd/backup/bucket/fetch-backup.ts';
-import { type Bucket, openBucket } from '../../../agent/etcd/backup/bucket/open-bucket.ts';
+import { openBucket } from '../../../agent/etcd/backup/bucket/open-bucket.ts';
 import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
-import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
 import { createAgeIdentity, encryptStream } from '../../../talos/index.ts';
 import { pythonWith } from '../../peers/python-with.ts';
@@ -47,7 +47,11 @@ import threading; threading.Event().wait()
 `;
 
 const bucketWith = (change: Partial<typeof login> = {}, name = 'backups'): Bucket =>
-  openBucket({ endpoint, name, region: 'us-east-1' }, { ...login, ...change }, { openHttp, clock: nodeClock });
+  openBucket(
+    { endpoint, name, region: 'us-east-1' },
+    { accessKeyId: login.keyId, secretAccessKey: change.secret ?? login.secret },
+    openHttp,
+  );
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'rackwright-bucket-'));
@@ -92,7 +96,13 @@ it('a third-party S3 server stores a backup, returns it intact, and is pruned by
   await writeFile(damaged, (await readFile(damaged)).subarray(0, -9));
   await copyToBucket(damaged, bucket, signal, ports);
   const home = await mkdtemp(join(folder, 'home-'));
-  const fetched = await fetchBackup({ rack: 'rack-7', bucket, folder: home, identities: [identity], signal }, ports);
+  const skipped: string[] = [];
+  const onCorrupt = (address: string) => void skipped.push(address);
+  const fetched = await fetchBackup(
+    { rack: 'rack-7', bucket, folder: home, identities: [identity], signal, onCorrupt },
+    ports,
+  );
+  expect(skipped).toEqual([newest?.path]);
   expect(fetched).toMatchObject({ path: join(home, 'rack-7-etcd-20260302T060000Z.db.age'), revision: 8 });
 });
 

@@ -1,12 +1,6 @@
-import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { mkdir, rename, rm } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
-import { promisify } from 'node:util';
+import { join } from 'node:path';
 import { buildEtcd } from '../etcd/build-etcd.ts';
-
-const release = '1.34.3';
-const folder = resolve('test/peers/.cache', `kubernetes-${release}`);
+import { installFromConda } from '../install-from-conda.ts';
 
 /** The paths of the real programs. */
 export interface ControlPlanePrograms {
@@ -21,15 +15,7 @@ export interface ControlPlanePrograms {
  * use it. Needs micromamba.
  */
 export async function buildControlPlane(): Promise<ControlPlanePrograms> {
-  if (!existsSync(folder)) {
-    const unfinished = `${folder}.${process.pid}`;
-    await mkdir(dirname(folder), { recursive: true });
-    // Its programs are statically linked.
-    const flags = ['--yes', '--quiet', '--no-deps', '--override-channels', '--channel=conda-forge'];
-    await promisify(execFile)('micromamba', ['create', ...flags, '-p', unfinished, `kubernetes-server=${release}`]);
-    // Another test may have finished the download first.
-    await rename(unfinished, folder).catch(() => rm(unfinished, { recursive: true }));
-  }
+  const folder = await installFromConda('kubernetes-server', '1.34.3', 'kubernetes');
   return {
     etcd: await buildEtcd(),
     apiserver: join(folder, 'bin/kube-apiserver'),

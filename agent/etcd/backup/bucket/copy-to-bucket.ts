@@ -5,7 +5,7 @@ import type { Files } from '../../../../core/ports.ts';
 import type { RetentionPolicy } from '../../../../core/rack-spec/keys/backups.ts';
 import { parseBackupTime } from '../backup-name.ts';
 import { backupsPastRetention } from '../retention.ts';
-import type { Bucket } from './open-bucket.ts';
+import type { Bucket } from './bucket.ts';
 
 const copyDiffers = defineFault<{ address: string }>('agent/copy-differs', {
   kind: 'environment',
@@ -29,7 +29,7 @@ export async function copyToBucket(
   if (file === undefined) throw new Error(`${path} no longer exists`);
   try {
     const sha256 = await digestOf(file.stream(0, file.sizeBytes));
-    await bucket.put(name, file, sha256, signal);
+    await bucket.put(name, file, signal);
     if ((await digestOf(bucket.read(name, signal))) === sha256) return bucket.addressOf(name);
     await bucket.remove(name, signal);
     throw copyDiffers({ address: bucket.addressOf(name) });

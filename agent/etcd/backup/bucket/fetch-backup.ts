@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import type { EtcdSnapshot } from '../../../../cluster/index.ts';
 import { defineFault, Fault } from '../../../../core/fault.ts';
 import { type BackupPorts, verifyBackup } from '../verify-backup.ts';
+import type { Bucket } from './bucket.ts';
 import { listBucketBackups } from './copy-to-bucket.ts';
-import type { Bucket } from './open-bucket.ts';
 
 const bucketEmpty = defineFault<{ rack: string; place: string }>('agent/bucket-empty', {
   kind: 'operator',
@@ -13,6 +13,8 @@ const bucketEmpty = defineFault<{ rack: string; place: string }>('agent/bucket-e
   remedy: () => 'Check backups.bucket and name in the rack file: backup names start with the rack name.',
 });
 
+const corruptionCodes: readonly string[] = ['talos/secrets-locked', 'cluster/etcd-snapshot-damaged'];
+
 export interface FetchBackup {
   readonly rack: string;
   readonly bucket: Bucket;
@@ -20,15 +22,17 @@ export interface FetchBackup {
   readonly folder: string;
   readonly identities: readonly string[];
   readonly signal: AbortSignal;
+  /** Called for each newer backup that arrived complete and is corrupt. */
+  readonly onCorrupt: (address: string, fault: Fault) => void;
 }
 
 /**
  * Downloads the newest backup from the bucket into the directory where a restore looks for it. The file gets its final
- * name only after verification. Damaged backups are skipped; if all fail, the first fault is thrown. Fault
- * `agent/bucket-empty`.
+ * name only after verification. Only a corrupt backup is passed over for an older one; any other failure ends the
+ * fetch. If all are corrupt, the first fault is thrown. Fault `agent/bucket-empty`.
  */
 export async function fetchBackup(
-  { rack, bucket, folder, identities, signal }: FetchBackup,
+  { rack, bucket, folder, identities, signal, onCorrupt }: FetchBackup,
   ports: BackupPorts,
 ): Promise<EtcdSnapshot & { readonly path: string }> {
   let first: Fault | undefined;
@@ -48,7 +52,8 @@ export async function fetchBackup(
       return { ...snapshot, path };
     } catch (thrown) {
       await ports.largeFiles.remove(draft);
-      if (!(thrown instanceof Fault) || signal.aborted) throw thrown;
+      if (!(thrown instanceof Fault) || !corruptionCodes.includes(thrown.code) || signal.aborted) throw thrown;
+      onCorrupt(address, thrown);
       first ??= thrown;
     }
   }

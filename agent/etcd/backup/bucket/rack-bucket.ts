@@ -1,15 +1,16 @@
 import { defineFault } from '../../../../core/fault.ts';
-import type { Clock, Files, OpenHttp } from '../../../../core/ports.ts';
+import type { AwsCredentials, Files, FindAwsCredentials, OpenHttp } from '../../../../core/ports.ts';
 import type { RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { type BucketCredentials, readBucketCredentials } from '../../../../rack/memory/secrets/bucket-credentials.ts';
-import { type Bucket, openBucket } from './open-bucket.ts';
+import type { Bucket } from './bucket.ts';
 
-const bucketLoginMissing = defineFault<{ endpoint: string }>('agent/bucket-login-missing', {
+const bucketLoginMissing = defineFault<{ endpoint: string; why?: string }>('agent/bucket-login-missing', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ endpoint }) => `No S3 access key is configured for ${endpoint}`,
+  title: ({ endpoint, why }) => `No S3 access key is configured for ${endpoint}${why === undefined ? '' : ` (${why})`}`,
   state: () => 'The bucket was not contacted.',
-  remedy: () => 'Store one with rackwright backup login, or set RACKWRIGHT_BUCKET_KEY_ID and RACKWRIGHT_BUCKET_SECRET.',
+  remedy: () =>
+    'Store one with rackwright backup login, set RACKWRIGHT_BUCKET_KEY_ID and RACKWRIGHT_BUCKET_SECRET, or configure credentials as for the AWS CLI.',
 });
 
 export interface BucketOptions {
@@ -26,11 +27,19 @@ export interface BucketOptions {
  */
 export async function rackBucket(
   { spec, bucketLogin, ...place }: BucketOptions,
-  ports: { readonly files: Files; readonly openHttp: OpenHttp; readonly clock: Pick<Clock, 'now'> },
+  ports: { readonly files: Files; readonly openHttp: OpenHttp; readonly findAwsCredentials?: FindAwsCredentials },
 ): Promise<Bucket | undefined> {
   const settings = spec.backups?.bucket;
   if (settings === undefined) return undefined;
   const login = bucketLogin ?? (await readBucketCredentials(place, ports.files));
-  if (login === undefined) throw bucketLoginMissing({ endpoint: settings.endpoint });
-  return openBucket(settings, login, ports);
+  const credentials: AwsCredentials | undefined =
+    login === undefined
+      ? await ports.findAwsCredentials?.().catch((cause: unknown) => {
+          const why = cause instanceof Error ? cause.message : String(cause);
+          throw bucketLoginMissing({ endpoint: settings.endpoint, why }, { cause });
+        })
+      : { accessKeyId: login.keyId, secretAccessKey: login.secret };
+  if (credentials === undefined) throw bucketLoginMissing({ endpoint: settings.endpoint });
+  const { openBucket } = await import('./open-bucket.ts');
+  return openBucket(settings, credentials, ports.openHttp);
 }

@@ -1,47 +1,85 @@
-import type { OpenHttp, ReadableFile } from '../../../../core/ports.ts';
-import { type Millis, millis, minutes } from '../../../../core/values/millis.ts';
-import { httpRequestFailed } from '../../platform-faults.ts';
+import { Agent, type Dispatcher, interceptors, ProxyAgent, request } from 'undici';
+import type { OpenHttp } from '../../../../core/ports.ts';
+import { type Millis, minutes, seconds } from '../../../../core/values/millis.ts';
+import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
+import { proxyFor } from './proxy-rules.ts';
+import { requestFailure } from './request-failure.ts';
+import { trustedCas } from './trusted-cas.ts';
 
-/** The Image Factory builds an image on the first request and sends nothing until it is done. */
-const baseTimeout = minutes(10);
-/** Extends the timeout for uploads, assuming at least 1 MB/s. */
-const timeoutFor = (sentBytes: number): Millis => millis(baseTimeout + Math.ceil(sentBytes / 1000));
+export interface HttpClientOptions {
+  readonly env: Readonly<Record<string, string | undefined>>;
+  /** A download may take any time, as long as it never stalls for this long. */
+  readonly idleTimeout?: Millis;
+  /** The first delay between attempts. It doubles, and `Retry-After` takes precedence. */
+  readonly backoff?: Millis;
+}
 
-/** Sends a request with `fetch` and streams the response. */
-export const openHttp: OpenHttp = async ({ method, url, headers = {}, body, bytes, file }, signal) => {
-  const timeoutSignal = AbortSignal.timeout(timeoutFor(file?.sizeBytes ?? 0));
+/** The Image Factory builds an image on the first request, sends nothing meanwhile, and allows itself 20 minutes. */
+const headersTimeout = minutes(21);
+
+/**
+ * The HTTP client for outside hosts: registries, the Image Factory, S3, webhooks. It uses the proxy of the environment
+ * and the system's CAs. Nodes and BMCs have clients of their own, which never use a proxy.
+ */
+export function createHttpClient({ env, idleTimeout = minutes(2), backoff = seconds(1) }: HttpClientOptions): OpenHttp {
+  const agents = new Map<string, Dispatcher>();
+  const agentFor = (url: URL): Dispatcher => {
+    const proxy = proxyFor(url, env);
+    const key = `${url.protocol}${proxy ?? ''}`;
+    const tls = url.protocol === 'https:' || proxy?.startsWith('https:') ? { secureContext: trustedCas() } : {};
+    const agent =
+      agents.get(key) ??
+      (proxy === undefined
+        ? new Agent({ connect: tls, allowH2: false })
+        : // Most proxies allow CONNECT only to port 443, so plain HTTP is not tunnelled.
+          new ProxyAgent({ uri: proxy, requestTls: tls, proxyTls: tls, proxyTunnel: false, allowH2: false }));
+    agents.set(key, agent);
+    return agent;
+  };
+  // Below the redirect handling, so that each hop gets its own proxy decision.
+  const routed = new Agent().compose(
+    () => (options, handler) => agentFor(new URL(options.origin ?? '')).dispatch(options, handler),
+  );
+  // Only idempotent methods. A download that is cut resumes with a Range request, if its ETag is unchanged.
+  const retry = interceptors.retry({
+    maxRetries: 3,
+    minTimeout: backoff,
+    maxTimeout: minutes(1),
+    throwOnError: false,
+    errorCodes: ['ECONNRESET', 'EPIPE', 'EAI_AGAIN', 'UND_ERR_SOCKET', 'UND_ERR_BODY_TIMEOUT'],
+  });
+  const redirect = interceptors.redirect({ maxRedirections: 20 });
+  const [single, retrying] = [routed.compose(redirect), routed.compose(retry, redirect)];
+
+  return async ({ method, url, headers = {}, body, bytes, isSingleAttempt }, signal) => {
+    try {
+      const response = await request(url, {
+        method,
+        headers: { 'user-agent': 'rackwright', ...headers },
+        body: bytes ?? body ?? null,
+        dispatcher: isSingleAttempt ? single : retrying,
+        headersTimeout,
+        bodyTimeout: scaleTimeout(idleTimeout),
+        signal,
+      });
+      // A caller that needs only the status leaves the body unread, and an abort must not crash the process then.
+      response.body.on('error', () => undefined);
+      const received = Object.entries(response.headers).map(
+        ([name, value]) => [name, [value].flat().join(', ')] as const,
+      );
+      return { status: response.statusCode, headers: Object.fromEntries(received), body: chunksOf(response.body, url) };
+    } catch (cause) {
+      throw requestFailure(url, cause);
+    }
+  };
+}
+
+async function* chunksOf(body: AsyncIterable<Uint8Array>, url: string): AsyncIterable<Uint8Array> {
   try {
-    const answer = await fetch(url, {
-      method,
-      headers: { 'accept-encoding': 'identity', ...headers, ...lengthOf(file) },
-      ...(body === undefined ? {} : { body }),
-      ...(bytes === undefined ? {} : { body: bytes }),
-      ...(file === undefined ? {} : { body: ReadableStream.from(file.stream(0, file.sizeBytes)), duplex: 'half' }),
-      signal: AbortSignal.any([timeoutSignal, signal]),
-    });
-    return {
-      status: answer.status,
-      headers: Object.fromEntries(answer.headers),
-      body: chunksOf(answer.body, url),
-    };
+    yield* body;
   } catch (cause) {
-    throw httpRequestFailed({ url, why: reasonOf(cause) }, { cause });
-  }
-};
-
-/** Sets Content-Length. Without it the body would use chunked encoding, which S3 rejects. */
-const lengthOf = (file: ReadableFile | undefined): Readonly<Record<string, string>> =>
-  file === undefined ? {} : { 'content-length': String(file.sizeBytes) };
-
-async function* chunksOf(body: ReadableStream<Uint8Array> | null, url: string): AsyncIterable<Uint8Array> {
-  try {
-    if (body !== null) yield* body;
-  } catch (cause) {
-    throw httpRequestFailed({ url, why: reasonOf(cause) }, { cause });
+    throw requestFailure(url, cause);
   }
 }
 
-function reasonOf(thrown: unknown): string {
-  if (!(thrown instanceof Error)) return String(thrown);
-  return thrown.cause instanceof Error ? thrown.cause.message : thrown.message;
-}
+export const openHttp: OpenHttp = createHttpClient({ env: process.env });

@@ -4,7 +4,9 @@ import { type FetchPinned } from '../../../../core/ports.ts';
 import { seconds } from '../../../../core/values/millis.ts';
 import { scaleTimeout } from '../../../../core/values/timeout-scale.ts';
 import { certificateUntrusted, httpRequestFailed } from '../../platform-faults.ts';
+import { errorCodeOf } from '../../system-error.ts';
 import { readResponse } from './read-response.ts';
+import { trustedCas } from './trusted-cas.ts';
 
 /** BMCs are slow to respond. */
 const requestTimeout = seconds(30);
@@ -12,9 +14,8 @@ const requestTimeout = seconds(30);
 /** Sends an HTTPS request, but only after connecting and verifying the server's certificate. */
 export const askPinned: FetchPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
   const combinedSignal = AbortSignal.any([AbortSignal.timeout(scaleTimeout(requestTimeout)), signal]);
-  const requestFailed = (cause: unknown) =>
-    httpRequestFailed({ url, why: cause instanceof Error ? cause.message : String(cause) }, { cause });
-  const socket = await connectTo(new URL(url), combinedSignal).catch((cause: unknown) => {
+  const requestFailed = (cause: unknown) => httpRequestFailed({ url, why: reasonOf(cause) }, { cause });
+  const socket = await connectTo(new URL(url), certificate === undefined, combinedSignal).catch((cause: unknown) => {
     throw requestFailed(cause);
   });
   try {
@@ -38,9 +39,14 @@ export const askPinned: FetchPinned = async ({ method, url, headers = {}, body, 
   }
 };
 
-const connectTo = ({ hostname, port }: URL, signal: AbortSignal): Promise<TLSSocket> =>
+const connectTo = ({ hostname, port }: URL, needsCas: boolean, signal: AbortSignal): Promise<TLSSocket> =>
   new Promise((resolve, reject) => {
-    const socket = connect({ host: hostname, port: port === '' ? 443 : Number(port), rejectUnauthorized: false });
+    const socket = connect({
+      host: hostname,
+      port: port === '' ? 443 : Number(port),
+      rejectUnauthorized: false,
+      ...(needsCas && { secureContext: trustedCas() }),
+    });
     const onAbort = () => socket.destroy(new Error('timed out'));
     signal.addEventListener('abort', onAbort, { once: true });
     if (signal.aborted) onAbort();
@@ -55,3 +61,10 @@ const connectTo = ({ hostname, port }: URL, signal: AbortSignal): Promise<TLSSoc
       reject(new Error('the connection was closed'));
     });
   });
+
+function reasonOf(cause: unknown): string {
+  const code = errorCodeOf(cause) ?? '';
+  if (/^ERR_SSL_.*(PROTOCOL|VERSION|HANDSHAKE_FAILURE|KEY_TOO_SMALL|RENEGOTIATION)/.test(code))
+    return `the TLS handshake failed (${code}). The BMC may support only TLS older than 1.2: update its firmware, or set bmc.through: ipmi`;
+  return cause instanceof Error ? cause.message : String(cause);
+}
