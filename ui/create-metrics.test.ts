@@ -46,6 +46,7 @@ it('counts events, with no label value that a network client controls', async ()
     'rackwright_boot_file_seconds_bucket{le="5",protocol="http"} 1',
     'rackwright_tftp_resent_blocks_total 7',
     'rackwright_packets_dropped_total 5',
+    'rackwright_problems{severity="warning",kind="machine-silent"} 1',
     'rackwright_troubles{severity="warning",kind="machine-silent"} 1',
     'rackwright_backup_taken_seconds 3600',
     'rackwright_run_exit_code 6',

@@ -40,12 +40,16 @@ export function createMetrics(): Metrics {
     buckets: [0.1, 0.5, 1, 2, 5, 10, 20, 40, 80, 160],
     registers,
   });
-  const troubles = new Gauge({
-    name: 'rackwright_troubles',
-    help: 'Cluster problems reported by rackwright status, by severity and kind',
-    labelNames: ['severity', 'kind'],
-    registers,
-  });
+  // The second is the former name.
+  const problems = ['rackwright_problems', 'rackwright_troubles'].map(
+    (name) =>
+      new Gauge({
+        name,
+        help: 'Cluster problems reported by rackwright status, by severity and kind',
+        labelNames: ['severity', 'kind'],
+        registers,
+      }),
+  );
   const backup = new Gauge({
     name: 'rackwright_backup_taken_seconds',
     help: 'Unix time of the newest etcd backup',
@@ -81,7 +85,8 @@ export function createMetrics(): Metrics {
           steps.inc({ result: event.type.slice('step.'.length) });
           break;
         case 'status.changed':
-          troubles.inc({ severity: event.severity, kind: event.kind }, event.isOver ? -1 : 1);
+          for (const gauge of problems)
+            gauge.inc({ severity: event.severity, kind: event.kind }, event.isOver ? -1 : 1);
           break;
         case 'backup.found':
           backup.set((parseTimestamp(event.takenAt) ?? 0) / 1000);

@@ -2,6 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { Clock, Files, OpenHttp } from '../../core/ports.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { withStandardFields } from '../../core/values/standard-fields.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { adoptSubjects } from './adopt-subjects.ts';
 import { diffProblems, type ProblemChange } from './debounce-problems.ts';
@@ -38,7 +39,12 @@ export async function notifyWebhook(
   const path = `${stateDirectory}/told.json`;
   const change = diffProblems(adoptSubjects(await readDelivered(path, files), troubles), troubles);
   if (change === undefined) return;
-  const body = JSON.stringify({ rack, at: clock.now().toISOString(), text: summaryText(rack, change), ...change });
+  const body = JSON.stringify({
+    rack,
+    at: clock.now().toISOString(),
+    text: summaryText(rack, change),
+    ...withStandardFields(change),
+  });
   const headers = { 'content-type': 'application/json' };
   const answer = await openHttp(
     { method: 'POST', url, headers, body },

@@ -1,4 +1,5 @@
 import type { ExitCode } from '../../core/fault.ts';
+import { gateIdOf } from '../../core/plan/gate-names.ts';
 import { catalog } from '../../installer/preflight/catalog.ts';
 import { isImmutableSetting } from '../../rack/memory/check-settings.ts';
 import type { OpenRack, RackPorts } from '../../rack/run/open-rack.ts';
@@ -38,7 +39,7 @@ function splitOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrid
   for (const text of typed) {
     const [, id, reason] = /^([^@=]+)=\s*(\S[^]*)$/.exec(text) ?? [];
     if (id === undefined || reason === undefined || catalog.has(id)) overrides.push(text);
-    else gateOverrides.set(id, reason);
+    else gateOverrides.set(gateIdOf(id), reason);
   }
   return { overrides, gateOverrides };
 }

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander';
+import { gateIdOf } from '../../core/plan/gate-names.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 
 /** A gate ID and the operator's reason for overriding it. */
@@ -23,7 +24,7 @@ export function parseReason(text: string): string {
 export function collectGate(text: string, given: readonly GateReason[] = []): readonly GateReason[] {
   const [, gate = '', reason = ''] = /^([^=]*)=([^]*)$/.exec(text) ?? [];
   if (gate === '' || reason.trim() === '') throw new InvalidArgumentError('must be GATE=REASON');
-  return [...given, [gate, reason.trim()]];
+  return [...given, [gateIdOf(gate), reason.trim()]];
 }
 
 /** Collects repeated `KEY=VALUE` options. The value may contain `=`. */

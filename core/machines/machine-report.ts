@@ -147,7 +147,14 @@ export const machineReport = z.strictObject({
   disks: z.array(disk).optional(),
   /** Partitions left by an earlier Talos install. */
   leftovers: z.array(z.strictObject({ disk: text, partition: text, label: text, mayHold: text })).optional(),
-  unknown: z.array(z.strictObject({ fact: text, why: text, mayPass: z.literal(true).optional() })),
+  unknown: z.array(
+    z.strictObject({
+      fact: text,
+      why: text,
+      mayPass: z.literal(true).optional(),
+      isTransient: z.literal(true).optional(),
+    }),
+  ),
 });
 
 /** An address with a responder that could not be identified. */

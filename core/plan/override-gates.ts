@@ -1,5 +1,6 @@
 import { defineFault } from '../fault.ts';
 import { evaluateGates, type Gate } from './gate.ts';
+import { gateNameOf } from './gate-names.ts';
 import type { PlanView } from './plan-view.ts';
 import type { Plan } from './step.ts';
 
@@ -27,7 +28,7 @@ export function ensureOverridable(plan: Plan, overrides: GateOverrides): void {
   for (const gate of overrides.keys()) {
     if (allowed.includes(gate)) continue;
     const why = gates.has(gate) ? 'this gate cannot be overridden' : 'no such gate in this plan';
-    throw overrideRefused({ gate, why, allowed });
+    throw overrideRefused({ gate: gateNameOf(gate), why, allowed: allowed.map(gateNameOf) });
   }
 }
 

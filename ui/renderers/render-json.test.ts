@@ -3,6 +3,11 @@ import { sampleRun, stamp } from '../testing/sample-run.ts';
 import { renderJson } from './render-json.ts';
 
 describe('renderJson', () => {
+  it('has the standard field names beside the released ones', () => {
+    const line = renderJson({ type: 'trouble.found', kind: 'etcd-full', says: 'full', evidence: [], at: '' });
+    expect(JSON.parse(line)).toMatchObject({ says: 'full', message: 'full' });
+  });
+
   it('puts apiVersion, kind, type and time before the fields of the event', () => {
     const event = stamp({ type: 'step.waiting', step: 'bootstrap', title: 'Bootstrap etcd', reason: 'no leader\nyet' });
     expect(renderJson(event)).toBe(

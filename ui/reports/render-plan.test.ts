@@ -37,11 +37,11 @@ describe('renderPlan', () => {
   it('lists the gates that would block the run now, with their machines', () => {
     const gate = { gate: 'neighbours', title: '', isFinal: false, machines: ['cp-1'] };
     expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'wait', says: 'node-9 is away' }] })).toContain(
-      '!! neighbours delays cp-1: node-9 is away',
+      '!! nodes-ready delays cp-1: node-9 is away',
     );
     expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass' }] })).toContain('Gates passed');
     expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass', says: 'node-9 is away' }] })).toContain(
-      '!! neighbours is overridden for cp-1: node-9 is away',
+      '!! nodes-ready is overridden for cp-1: node-9 is away',
     );
   });
 

@@ -1,4 +1,5 @@
 import { type CheckResult, isBlocking } from '../../core/plan/check-result.ts';
+import { gateNameOf } from '../../core/plan/gate-names.ts';
 import {
   disksWritten,
   type MachineProof,
@@ -219,7 +220,7 @@ function gateResultLines({ gates = [] }: PlanView): string[] {
     ...open.flatMap(({ gate, status, machines, says = '', hint }) => {
       const affected = machines.length > maxNames ? plural(machines.length, 'machine') : machines.join(', ');
       return [
-        ...wrapped(`!! ${gate} ${gateEffects[status]} ${affected}: ${says}`, '  '),
+        ...wrapped(`!! ${gateNameOf(gate)} ${gateEffects[status]} ${affected}: ${says}`, '  '),
         ...(hint === undefined ? [] : wrapped(hint, '     ')),
       ];
     }),

@@ -34,6 +34,6 @@ export const otherMembersHealthyGate = (name: string, ask: LeaveEtcd['ask']): Ga
     name,
     ask,
     deadMemberRemovalBlocker,
-    ' (if both are permanently lost: rackwright recover --override others-well=REASON)',
+    ' (if both are permanently lost: rackwright recover --override etcd-members-healthy=REASON)',
   ),
 });

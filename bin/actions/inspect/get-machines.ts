@@ -1,6 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import type { MachineListReport } from '../../../core/machines/machine-report.ts';
 import { safeJson } from '../../../core/values/safe-json.ts';
+import { withStandardFields } from '../../../core/values/standard-fields.ts';
 import { printable, renderDocument, renderMachineTable } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
@@ -34,7 +35,9 @@ async function render(list: MachineListReport, { output, watch }: GetFlags, worl
   const look = plainStyleOf(world);
   switch (output) {
     case 'json':
-      return watch ? list.items.map((item) => safeJson(item)) : [safeJson(list, 2)];
+      return watch
+        ? list.items.map((item) => safeJson(withStandardFields(item)))
+        : [safeJson(withStandardFields(list), 2)];
     case 'yaml':
       return watch
         ? Promise.all(list.items.map(async (item) => `---\n${(await renderDocument(item, 'yaml')).trimEnd()}`))

@@ -1,5 +1,6 @@
 import { checkUpgrade } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { gateNameOf } from '../../../core/plan/gate-names.ts';
 import type { GateResult } from '../../../core/plan/preview-gates.ts';
 import { accessFilesOf } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
@@ -36,7 +37,7 @@ const listingOf = (items: readonly GateResult[]): Listing<GateResult> => ({
   nameOf: ({ gate }) => `gate/${gate}`,
   columns: [
     { head: 'STATUS', cell: ({ status }) => status },
-    { head: 'GATE', cell: ({ gate }) => gate },
+    { head: 'GATE', cell: ({ gate }) => gateNameOf(gate) },
     { head: 'MACHINES', cell: ({ machines }) => machines.join(',') },
     { head: 'MESSAGE', cell: ({ says, title }) => says ?? title },
     { head: 'HINT', cell: ({ hint = '' }) => hint, isWide: true },

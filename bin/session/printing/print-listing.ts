@@ -1,4 +1,5 @@
 import { safeJson } from '../../../core/values/safe-json.ts';
+import { withStandardFields } from '../../../core/values/standard-fields.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
 import type { ListOutput } from '../parse-options.ts';
 import type { World } from '../world.ts';
@@ -40,7 +41,7 @@ export async function renderListingParts<Item>(
 ): Promise<readonly string[]> {
   switch (output) {
     case 'json':
-      return items.map((item) => safeJson(item));
+      return items.map((item) => safeJson(withStandardFields(item)));
     case 'yaml':
       return Promise.all(items.map(async (item) => `---\n${(await renderDocument(item, output)).trimEnd()}`));
     case 'name':

@@ -1,3 +1,4 @@
+import { gateNameOf } from '../../../core/plan/gate-names.ts';
 import type { GateResult } from '../../../core/plan/preview-gates.ts';
 import type { StatusLine } from '../../../core/status-line.ts';
 import type { Tone } from '../../run/machine-state.ts';
@@ -100,6 +101,6 @@ const formatMachines = (machines: readonly string[]): string =>
 const lineOfGate = ({ gate, title, status, machines, says, hint, isFinal }: GateResult, rackFile = ''): Line => ({
   id: `gate/${gate}/${machines[0] ?? ''}`,
   verdict: status,
-  cells: [gate, says === undefined ? title : `${says} (${formatMachines(machines)})`, hint ?? ''],
-  ...(isFinal || status === 'pass' ? {} : { override: ['upgrade', rackFile, '--override', `${gate}=`] }),
+  cells: [gateNameOf(gate), says === undefined ? title : `${says} (${formatMachines(machines)})`, hint ?? ''],
+  ...(isFinal || status === 'pass' ? {} : { override: ['upgrade', rackFile, '--override', `${gateNameOf(gate)}=`] }),
 });
