@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 import { followTime } from '../../simulator/time/follow-time.ts';
 import { systemClock } from '../../simulator/time/system-clock.ts';
 import { withLogFaults } from '../adapters/files/file-faults.ts';
+import { flushOutput } from '../adapters/host/flush-output.ts';
 import { limitHeapGrowth } from '../adapters/host/limit-heap-growth.ts';
 import { nodeWorld } from '../node-world.ts';
 import { runCli } from '../run-cli.ts';
@@ -71,4 +72,6 @@ const world: World = {
 };
 
 limitHeapGrowth();
-process.exit(await runCli(positionals, world));
+const exitCode = await runCli(positionals, world);
+await Promise.all([flushOutput(process.stdout), flushOutput(process.stderr)]);
+process.exit(exitCode);
