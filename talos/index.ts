@@ -86,3 +86,4 @@ export type { CallOptions } from './wire/call-deadline.ts';
 export type { TalosTarget } from './wire/open-channel.ts';
 export { pinTalos } from './wire/pin-talos.ts';
 export { probeTalosMode } from './wire/probe-talos-mode.ts';
+export { talosUnreachable } from './wire/talos-faults.ts';

@@ -31,9 +31,11 @@ import type { RackFile } from '../file/parse-rack-file.ts';
 import { inventoryPath } from '../machines/inventory/inventory-path.ts';
 import { openInventory } from '../machines/inventory/open-inventory.ts';
 import { probeTalosApi, readTalos } from '../machines/inventory/read-talos.ts';
+import { refusingVip } from '../machines/inventory/refusing-vip.ts';
 import { addressesNearby, subnetScan } from '../machines/inventory/scan-subnets.ts';
 import { type RackWatch, watchRack } from '../machines/inventory/watch-rack.ts';
 import { resolveMachine } from '../machines/matching/resolve-machines.ts';
+import { withoutVip } from '../machines/without-vip.ts';
 import { type RackMemory, rackMemory } from '../memory/rack-memory.ts';
 import type { BucketCredentials } from '../memory/secrets/bucket-credentials.ts';
 import { type ClusterSecrets, clusterSecrets } from '../memory/secrets/cluster-secrets.ts';
@@ -168,14 +170,15 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   await secrets.keys();
 
   const inventory = await openInventory(inventoryPath(stateDirectory), files);
-  const scanOf = (addresses: readonly string[]) => subnetScan(addresses, { clock, knock: probeTalosApi });
+  const scanOf = (addresses: readonly string[]) =>
+    subnetScan(withoutVip(addresses, spec), { clock, knock: probeTalosApi });
   const nearby = addressesNearby(spec.network.subnet);
   const pool = new TalosPool();
   const watch = watchRack({
     spec,
     clock,
     emit,
-    read: readTalos(secrets, { pool }),
+    read: refusingVip(readTalos(secrets, { pool }), spec),
     remember: (machine) => inventory.note(machine),
     forget: (machine) => inventory.forget(machine),
     isOpenToAll: options.discoverFor !== undefined,

@@ -2,8 +2,7 @@ import type { Clock } from '../../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { millis } from '../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
-import { resourceKinds } from '../../../talos/index.ts';
-import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
+import { resourceKinds, talosUnreachable } from '../../../talos/index.ts';
 import { members, talosVersion } from './healthy-cluster.ts';
 
 /** The true state of a cluster, and how late each of its responses is. */

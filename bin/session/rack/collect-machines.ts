@@ -11,6 +11,7 @@ import {
   subnetScan,
   takeInventory,
 } from '../../../rack/index.ts';
+import { withoutVip } from '../../../rack/machines/without-vip.ts';
 import { handleInterrupts } from '../handle-interrupts.ts';
 import { racklessStateName, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
@@ -30,7 +31,10 @@ export async function collectMachines(
 ): Promise<MachineListReport> {
   const { clock, files, env } = world;
   const place = path === undefined ? undefined : await loadRack(path, flags, world);
-  const addresses = addressesToScan({ ranges: flags.scan ?? [], confirmed: flags.confirmScan ?? [] });
+  const addresses = withoutVip(
+    addressesToScan({ ranges: flags.scan ?? [], confirmed: flags.confirmScan ?? [] }),
+    place?.rackFile.spec,
+  );
   const stateDirectory = place?.stateDirectory ?? flags.state ?? stateDirectoryOf(racklessStateName, env);
   const reader = flags.cached ? undefined : (await import('./talos-reader.ts')).talosReader(place, world);
   const leaving = handleInterrupts(world, () => undefined);

@@ -1,4 +1,5 @@
 import { clusterSecrets, probeTalosApi, readTalos } from '../../../rack/index.ts';
+import { refusingVip } from '../../../rack/machines/inventory/refusing-vip.ts';
 import type { TalosKeys } from '../../../talos/index.ts';
 import type { World } from '../world.ts';
 import type { LoadedRack } from './load-rack.ts';
@@ -9,5 +10,5 @@ export function talosReader(place: LoadedRack | undefined, world: World) {
   // Decrypting the secrets and issuing a certificate costs more than reading a machine, so all reads share one result.
   let issued: Promise<TalosKeys | undefined> | undefined;
   const keys = async () => (issued ??= secrets?.keys());
-  return { read: readTalos({ keys }), knock: probeTalosApi };
+  return { read: refusingVip(readTalos({ keys }), place?.rackFile.spec), knock: probeTalosApi };
 }

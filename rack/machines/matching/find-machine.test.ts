@@ -41,7 +41,7 @@ function find(
   };
   const machines = [machine, ...(twin === undefined ? [] : [twin])];
   const finder = machineFinder({
-    spec: { machines: [entry] } as unknown as RackSpec,
+    spec: { machines: [entry], network: { vip: '10.0.0.10' } } as unknown as RackSpec,
     rack: () => ({ machines: new Map(machines.map((one) => [one.id, one])) }),
     look: async (address) => {
       asked.push(address);
@@ -63,6 +63,13 @@ describe('machineFinder', () => {
     });
   });
 
+  it('never queries the VIP, even if the machine was last seen there', async () => {
+    const answers = Object.fromEntries(['10.0.0.10', '10.0.0.11'].map((at) => [at, answer(at, mac(1))]));
+    const { asked, found } = find(answers, '10.0.0.10');
+    expect(await found).toMatchObject({ address: '10.0.0.11' });
+    expect(asked).toEqual(['10.0.0.11']);
+  });
+
   it('rejects a response from another machine', async () => {
     await expect(find({ '10.0.0.11': answer('10.0.0.11', mac(9)) }).found).rejects.toMatchObject({
       code: 'installer/no-answer',
@@ -79,7 +86,7 @@ describe('machineFinder', () => {
 
   it('does not report a bug as an unreachable machine', async () => {
     const finder = machineFinder({
-      spec: { machines: [entry] } as unknown as RackSpec,
+      spec: { machines: [entry], network: { vip: '10.0.0.10' } } as unknown as RackSpec,
       rack: () => ({ machines: new Map() }),
       look: () => Promise.reject(new TypeError('x is undefined')),
     });

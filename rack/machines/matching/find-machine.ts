@@ -3,6 +3,7 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Rack } from '../../../core/machines/rack.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { machineHeld, machineUnreachable } from '../machine-faults.ts';
+import { withoutVip } from '../without-vip.ts';
 import { matchesEntry, resolveMachine } from './resolve-machines.ts';
 
 /** Inspects the machine at an address. */
@@ -27,7 +28,13 @@ export function machineFinder({
     const seen = resolveMachine(entry, spec, rack());
     if (seen.kind === 'held') throw machineHeld({ name: entry.name, reason: seen.reason });
     const { address: last, talos } = seen.kind === 'found' ? seen.machine : {};
-    const addresses = new Set([last, talos?.address, entry.address].filter((one) => one !== undefined));
+    const addresses = new Set([
+      ...withoutVip(
+        [last, talos?.address].filter((one) => one !== undefined),
+        spec,
+      ),
+      entry.address,
+    ]);
     const bugs: Fault[] = [];
     const silent: string[] = [];
     const reasons: string[] = [];
