@@ -1,9 +1,25 @@
+import { faultFrom } from '../../core/fault.ts';
+import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 
-/** Whether the Kubernetes API is ready. Machines can be removed without it, which matters most during an outage. */
-export const isKubernetesReachable = ({ cluster, options }: OpenRack): Promise<boolean> =>
-  cluster.kube((client) => client.readyz(options.stop)).catch(() => false);
+/**
+ * Whether an operation must go through the Kubernetes API. Machines can be removed without it, which matters most during
+ * an outage, but that skips the drain. A timeout therefore counts as an outage only if no control plane can be serving.
+ */
+export async function isKubernetesReachable({ cluster, options }: OpenRack): Promise<boolean> {
+  const signal = options.stop;
+  const atVip = await cluster.kube((client) => client.readyz(signal)).catch(faultFrom);
+  if (typeof atVip === 'boolean' || !atVip.isTimeout) return atVip === true;
+  const mayServe = async (entry: MachineSpec) => {
+    const ready = await cluster.kubeAt(entry, (client) => client.readyz(signal)).catch(faultFrom);
+    if (typeof ready === 'boolean' || !ready.isTimeout) return ready === true;
+    const etcd = await cluster.talos(entry, (client) => client.etcdStatus({ signal })).catch(faultFrom);
+    return 'leader' in etcd && etcd.leader !== undefined;
+  };
+  const controlPlanes = options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
+  return (await Promise.all(controlPlanes.map(mayServe))).includes(true);
+}
 
 /**
  * The outcome of a run that removed a machine. If Kubernetes was unreachable, the Node object still exists, and running

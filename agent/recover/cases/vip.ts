@@ -57,7 +57,8 @@ async function moveVip(rack: OpenRack, policy: RebootPolicy): Promise<RunOutcome
     vip = await settledVip(rack);
   }
   if (pause.aborted) return { kind: 'interrupted' };
-  if (isVipHealthy(vip) && vip.holders.length === 1 && !vip.timedOut?.length && (await isKubernetesReachable(rack)))
+  const isKnown = vip.isVipTimedOut !== true && (vip.timedOut ?? []).length === 0;
+  if (isKnown && isVipHealthy(vip) && vip.holders.length === 1 && (await isKubernetesReachable(rack)))
     return { kind: 'done', what: `${vip.holders.join()} holds the VIP, and the Kubernetes API responds there` };
   throw manualRecovery({
     says: `The VIP is still not working: ${evidenceOf(vip).join('; ')}`,

@@ -12,6 +12,7 @@ import type { Fence } from '../../node/remove-dead/fence.ts';
 import { removeDeadDeps } from '../../node/remove-dead/remove-dead-deps.ts';
 import { fluxGate } from './controllers/flux-gate.ts';
 import { volumesGate } from './controllers/volumes-gate.ts';
+import { readLeaderState } from './read-leader-state.ts';
 import type { RestoreDeps } from './restore-plan.ts';
 import type { EtcdData } from './wipe-etcd-step.ts';
 
@@ -40,7 +41,14 @@ export function restoreDeps(rack: OpenRack, { living, dead, backup, identities }
       const { silence, removed } = removeDeadDeps(rack, entry, { isKubeReachable: false });
       return { silence: { ...silence, name: entry.name }, fence, removed };
     }),
-    gates: [backupGate(rack, backup, identities), leaderlessGate(rack, [...living, ...dead.map(({ entry }) => entry)])],
+    gates: [
+      backupGate(rack, backup, identities),
+      leaderlessGate(
+        rack,
+        living,
+        dead.map(({ entry }) => entry),
+      ),
+    ],
     compared: [
       volumesGate(cluster, () =>
         options.rackFile.spec.machines.filter(({ name }) => rack.memory.installOf(name).isConfirmed),
@@ -72,22 +80,27 @@ export function restoreDeps(rack: OpenRack, { living, dead, backup, identities }
   };
 }
 
-/** Stops the restore if any old member has a leader. Unreachable members do not block it. */
-export const leaderlessGate = ({ cluster }: OpenRack, members: readonly MachineSpec[]): Gate => ({
+/**
+ * Stops the restore if any old member has a leader, and waits while a living one times out. Dead members do not block
+ * it.
+ */
+export const leaderlessGate = (
+  { cluster }: OpenRack,
+  living: readonly MachineSpec[],
+  dead: readonly MachineSpec[] = [],
+): Gate => ({
   id: 'etcd-leaderless',
   title: 'No member of the old etcd has a leader',
   isFinal: true,
   async check(_found, signal) {
-    const leads = await Promise.all(
-      members.map((entry) =>
-        cluster
-          .talos(entry, (client) => client.etcdStatus({ signal }))
-          .then(({ leader }) => leader !== undefined)
-          .catch(() => false),
-      ),
-    );
-    const name = members[leads.indexOf(true)]?.name;
-    return name === undefined ? pass : stop(quorumRegained({ name }));
+    const members = [...living, ...dead];
+    const states = await Promise.all(members.map((entry) => readLeaderState(cluster, entry, signal)));
+    const name = members[states.indexOf('leader')]?.name;
+    if (name !== undefined) return stop(quorumRegained({ name }));
+    const slow = living.find((_, at) => states[at] === 'timeout');
+    return slow === undefined
+      ? pass
+      : wait(`etcd on ${slow.name} timed out, so it may have a leader: raise --timeout, or reboot it`);
   },
 });
 

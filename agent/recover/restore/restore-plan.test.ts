@@ -3,6 +3,7 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { talosUnreachable } from '../../../talos/index.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { confirmLeaderless } from './confirm-leaderless.ts';
 import { leaderlessGate } from './restore-deps.ts';
@@ -91,5 +92,20 @@ describe('confirmLeaderless', () => {
     expect(await step.check(never, signal)).toEqual({ kind: 'done' });
     status.leader = 1n;
     await expect(step.check(never, signal)).rejects.toMatchObject({ code: 'agent/etcd-majority-back' });
+  });
+});
+
+describe('leaderlessGate', () => {
+  const timeout = talosUnreachable({ at: 'cp-1', call: 'EtcdStatus', reason: 'no answer' }, { isTimeout: true });
+  const rackWith = (state: string) => {
+    const client = { etcdStatus: () => Promise.reject(timeout), services: async () => [{ id: 'etcd', state }] };
+    return { cluster: { talos: (_: unknown, use: (one: object) => unknown) => use(client) } } as unknown as OpenRack;
+  };
+
+  it.each([
+    ['Running', 'wait'],
+    ['Preparing', 'pass'],
+  ])('after a timeout from an etcd that is %s: %s', async (state, kind) => {
+    expect(await leaderlessGate(rackWith(state), [cp1]).check(undefined, signal)).toMatchObject({ kind });
   });
 });

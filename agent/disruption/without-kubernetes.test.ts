@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import type { OpenRack } from '../../rack/run/open-rack.ts';
+import { talosUnreachable } from '../../talos/index.ts';
+import { isKubernetesReachable } from './without-kubernetes.ts';
+
+const fails = (isTimeout: boolean) => () =>
+  Promise.reject(talosUnreachable({ at: '', call: '', reason: '' }, { isTimeout }));
+const [refused, timedOut] = [fails(false), fails(true)];
+
+it.each([
+  ['the VIP refuses the connection', { kube: refused }, false],
+  ['only the VIP times out', { kube: timedOut, kubeAt: async () => true }, true],
+  ['the API servers refuse connections', { kube: timedOut, kubeAt: refused }, false],
+  [
+    'the API is slow and etcd has a leader',
+    { kube: timedOut, kubeAt: timedOut, talos: async () => ({ leader: 1n }) },
+    true,
+  ],
+  ['the API hangs and etcd has no leader', { kube: timedOut, kubeAt: timedOut, talos: async () => ({}) }, false],
+])('decides whether to drain when %s', async (_when, cluster, expected) => {
+  const options = { rackFile: { spec: { machines: [{ role: 'controlplane' }] } } };
+  expect(await isKubernetesReachable({ cluster, options } as unknown as OpenRack)).toBe(expected);
+});
