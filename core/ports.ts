@@ -82,6 +82,8 @@ export interface NetworkInterface {
   readonly mtuBytes?: number;
   readonly isWireless?: boolean;
   readonly hasDefaultRoute?: boolean;
+  /** It is down or has no carrier. Its addresses are then unknown, and `ipv4` is empty. */
+  readonly isDown?: boolean;
   readonly ipv4: readonly { readonly address: string; readonly prefixLength: number }[];
 }
 

@@ -98,6 +98,7 @@ export async function readHostFacts(
           interface: {
             name: link.name,
             addresses: link.ipv4.map(({ address }) => address),
+            ...(link.isDown === true && { isDown: true }),
             ...(link.isWireless === undefined ? {} : { isWireless: link.isWireless }),
             ...(link.hasDefaultRoute === undefined ? {} : { carriesDefaultRoute: link.hasDefaultRoute }),
           },

@@ -38,6 +38,10 @@ function evaluateInterface(link: HostFacts['interface']): Finding[] {
     ];
   }
   const { name, addresses, isWireless, carriesDefaultRoute } = link;
+  if (link.isDown === true) {
+    const remedy = `Check its cable and switch port, and run ip link set ${name} up.`;
+    return [{ id, verdict: 'fail', says: `${name} is down or has no carrier`, remedy }];
+  }
   const findings: Finding[] =
     addresses.length === 0
       ? [

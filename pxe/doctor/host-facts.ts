@@ -5,6 +5,8 @@ export interface HostFacts {
   readonly interface?: {
     readonly name: string;
     readonly addresses: readonly string[];
+    /** It is down or has no carrier. */
+    readonly isDown?: boolean;
     readonly isWireless?: boolean;
     readonly carriesDefaultRoute?: boolean;
   };

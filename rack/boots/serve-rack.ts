@@ -22,6 +22,13 @@ const interfaceMissing = defineFault<{ name: string; there: readonly string[] }>
   remedy: () => 'Correct network.interface in the rack file.',
 });
 
+const interfaceDown = defineFault<{ name: string }>('installer/interface-down', {
+  kind: 'operator',
+  title: ({ name }) => `Network interface ${name} is down or has no carrier`,
+  state: () => 'Nothing was started.',
+  remedy: ({ name }) => `Check its cable and switch port, and run ip link set ${name} up.`,
+});
+
 const interfaceWithoutAddress = defineFault<{ name: string; subnet: string; has: readonly string[] }>(
   'installer/interface-without-address',
   {
@@ -132,6 +139,7 @@ function interfaceNamed(name: string, network: Network): NetworkInterface {
   const interfaces = network.interfaces();
   const found = interfaces.find((one) => one.name === name);
   if (found === undefined) throw interfaceMissing({ name, there: interfaces.map((one) => one.name) });
+  if (found.isDown === true) throw interfaceDown({ name });
   return found;
 }
 

@@ -19,18 +19,24 @@ export interface DiscoverFlags extends RackFlags, StarterFlags {
   readonly for?: Millis;
 }
 
-const interfaceUnusable = defineFault<{ name: string; there: readonly string[]; isThere: boolean }>(
+const interfaceUnusable = defineFault<{ name: string; there: readonly string[]; isThere: boolean; isDown: boolean }>(
   'bin/interface-unusable',
   {
     kind: 'operator',
     exitCode: 4,
-    title: ({ name, isThere }) =>
-      isThere ? `Interface ${name} has no IPv4 address` : `Network interface ${name} not found`,
+    title: ({ name, isThere, isDown }) =>
+      isDown
+        ? `Network interface ${name} is down or has no carrier`
+        : isThere
+          ? `Interface ${name} has no IPv4 address`
+          : `Network interface ${name} not found`,
     state: () => 'Nothing was started.',
-    remedy: ({ name, there, isThere }) =>
-      isThere
-        ? `Assign it an address in the machines' subnet, for example: ip address add 10.0.0.1/24 dev ${name}`
-        : `Available interfaces: ${there.join(', ')}.`,
+    remedy: ({ name, there, isThere, isDown }) =>
+      isDown
+        ? `Check its cable and switch port, and run ip link set ${name} up.`
+        : isThere
+          ? `Assign it an address in the machines' subnet, for example: ip address add 10.0.0.1/24 dev ${name}`
+          : `Available interfaces: ${there.join(', ')}.`,
   },
 );
 
@@ -85,6 +91,7 @@ export async function provisionalRack(flags: DiscoverFlags, world: World): Promi
       name: flags.interface,
       there: links.map(({ name }) => name),
       isThere: link !== undefined,
+      isDown: link?.isDown === true,
     });
   const uki = resolve(workingDirectory, flags.uki);
   if ((await files.mode(uki)) === undefined)

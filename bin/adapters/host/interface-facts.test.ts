@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseDefaultRoutes } from './interface-facts.ts';
+import { parseDefaultRoutes, parseInterfaceNames } from './interface-facts.ts';
 
 describe('parseDefaultRoutes', () => {
   it('finds interfaces with an active default route', () => {
@@ -18,4 +18,9 @@ describe('parseDefaultRoutes', () => {
   it('returns no interfaces for an empty table', () => {
     expect([...parseDefaultRoutes('')]).toEqual([]);
   });
+});
+
+it('lists all interfaces in /proc/net/dev', () => {
+  const text = 'Inter-|   Receive\n face |bytes    packets\n    lo: 120 2 0\nenp3s0.100:98765432 7 0\n';
+  expect(parseInterfaceNames(text)).toEqual(['lo', 'enp3s0.100']);
 });

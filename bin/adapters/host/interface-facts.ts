@@ -22,6 +22,15 @@ export function readInterfaceFacts(name: string): { readonly mtuBytes?: number; 
   return { isWireless, ...(mtuBytes > 0 ? { mtuBytes } : {}) };
 }
 
+/** Returns the names of all interfaces, given the text of /proc/net/dev. */
+export const parseInterfaceNames = (text: string): readonly string[] =>
+  [...text.matchAll(/^ *([^\s:]+):/gm)].map(([, name = '']) => name);
+
+export const readInterfaceNames = (): readonly string[] => parseInterfaceNames(textOf('/proc/self/net/dev'));
+
+/** Reading `carrier` fails for an interface that is down. */
+export const hasCarrier = (name: string): boolean => textOf(`/sys/class/net/${name}/carrier`).trim() === '1';
+
 export const readDefaultRoutes = (): ReadonlySet<string> => parseDefaultRoutes(textOf('/proc/self/net/route'));
 
 function textOf(path: string): string {

@@ -1,6 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import type { Network, NetworkInterface } from '../../../core/ports.ts';
-import { readDefaultRoutes, readInterfaceFacts } from './interface-facts.ts';
+import { hasCarrier, readDefaultRoutes, readInterfaceFacts, readInterfaceNames } from './interface-facts.ts';
 
 /** The host's network. The socket modules are loaded on first use. */
 export const nodeNetwork: Network = {
@@ -11,11 +11,14 @@ export const nodeNetwork: Network = {
 
 function interfaces(): NetworkInterface[] {
   const defaultRoutes = readDefaultRoutes();
-  return Object.entries(networkInterfaces()).map(([name, addresses = []]) => ({
+  // Node omits interfaces that are down, have no carrier or have no address.
+  const running = networkInterfaces();
+  return [...new Set([...Object.keys(running), ...readInterfaceNames()])].map((name) => ({
     name,
+    ...(running[name] === undefined && !hasCarrier(name) && { isDown: true }),
     ...readInterfaceFacts(name),
     hasDefaultRoute: defaultRoutes.has(name),
-    ipv4: addresses
+    ipv4: (running[name] ?? [])
       .filter(({ family }) => family === 'IPv4')
       .map(({ address, cidr }) => ({ address, prefixLength: Number(cidr?.split('/')[1] ?? 32) })),
   }));
