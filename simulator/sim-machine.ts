@@ -98,6 +98,11 @@ export class SimMachine {
   }
 
   /** Boot order: network, then disk, then start over. */
+  /** Makes the running Talos notice that a test has changed `disks`. */
+  rescanDisks(): void {
+    this.#node?.change({});
+  }
+
   async #live(signal: AbortSignal): Promise<void> {
     const host = this.#host;
     const world = this.#worldFor(host, signal);

@@ -29,6 +29,8 @@ export interface SimRack {
     ail(ailment: InjectedFailure): void;
     /** Slows down its Talos API until it reboots. `undefined` restores its speed. */
     delayResponses(delay: ResponseDelay | undefined): void;
+    /** Makes the running Talos notice a change of `disks`. */
+    rescanDisks(): void;
   };
   /** Stops or restarts all Kubernetes API servers, leaving etcd running. Resolves when the change has taken effect. */
   setKubernetes(state: 'up' | 'down'): Promise<void>;
@@ -113,6 +115,7 @@ export async function startRack(
         hang: () => found.hang(),
         ail: (ailment) => found.ail(ailment),
         delayResponses: (delay) => found.delayResponses(delay),
+        rescanDisks: () => found.rescanDisks(),
       };
     },
     setKubernetes: (state) => fabric.setKubernetes(state),

@@ -79,6 +79,7 @@ export { readEtcdPartition } from './reading/read-etcd-partition.ts';
 export { readMacs } from './reading/read-machine.ts';
 export { readTalosNodeHealth, type StaticPod, type TalosNodeHealth } from './reading/read-node-health.ts';
 export { type MachineStage, readStage } from './reading/read-stage.ts';
+export { readSystemVolumes, type SystemVolume } from './reading/read-system-volumes.ts';
 export { type Schematic } from './schematic/schematic.ts';
 export { renderSchematic, schematicId } from './schematic/schematic-id.ts';
 export { validateConfig } from './validate/validate-config.ts';

@@ -35,6 +35,8 @@ export interface PlannedMachine {
   readonly writes?: PlannedDisk;
   /** Data disks that are wiped or turned into a storage pool. */
   readonly pool?: readonly PlannedDisk[];
+  /** A partition that is wiped on a disk that is otherwise kept. */
+  readonly wipesPartition?: PlannedPartition;
   /** The checks that block writes to this machine. */
   readonly blockedBy?: readonly string[];
   /** The machine config diff against the running config, or against an empty one. Contains no secrets. */
@@ -75,6 +77,12 @@ export interface PlannedDisk {
   readonly sizeBytes: string;
   /** The current contents, which will be lost; empty for a blank disk. */
   readonly signatures: readonly string[];
+}
+
+export interface PlannedPartition {
+  readonly label: string;
+  /** The data that will be lost. */
+  readonly contents: string;
 }
 
 export interface PlannedStep {

@@ -1,3 +1,4 @@
+import type { PlannedPartition } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Approval, requestApproval } from './approve-plan.ts';
@@ -12,16 +13,21 @@ export interface ProposeStepsOptions {
   readonly done: string;
   /** The names that must be typed to confirm, and a description of what happens to them. */
   readonly losing?: { readonly names: readonly string[]; readonly does: string } | undefined;
+  /** The partition that the steps wipe, by machine. */
+  readonly partitions?: ReadonlyMap<string, PlannedPartition> | undefined;
 }
 
-/** Proposes steps that wipe no disk. A plain yes is enough unless `losing` is set. */
+/** Proposes steps that wipe no whole disk. A plain yes is enough unless `losing` is set. */
 export async function proposeSteps(
   { options, watch }: Pick<OpenRack, 'options' | 'watch'>,
   plan: Plan,
-  { machines, approval, done, losing }: ProposeStepsOptions,
+  { machines, approval, done, losing, partitions }: ProposeStepsOptions,
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const spec = { ...options.rackFile.spec, machines };
-  const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
+  const view = await viewPlan(
+    { spec, rack: watch.rack(), disks: new Map(), partitions, checks: [], blocked: new Map() },
+    plan,
+  );
   return {
     view,
     ask: () => requestApproval(view, losing?.names ?? [], approval, losing?.does),

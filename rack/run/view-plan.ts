@@ -2,7 +2,7 @@ import { sha256Hex } from '../../core/journal/journal.ts';
 import type { Disk } from '../../core/machines/machine.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
-import type { PlannedDisk, PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
+import type { PlannedDisk, PlannedMachine, PlannedPartition, PlanView } from '../../core/plan/plan-view.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type DiskId, resolveDisk } from '../machines/matching/resolve-disk.ts';
@@ -31,6 +31,10 @@ export interface PlanViewInputs {
   readonly spec: RackSpec;
   readonly rack: Rack;
   readonly disks: DisksToWrite;
+  /** Keyed by machine: the disks that are wiped in addition to the one in `disks`. */
+  readonly otherDisks?: ReadonlyMap<string, readonly { readonly disk: Disk; readonly id: DiskId }[]>;
+  /** Keyed by machine: the partition that is wiped on a disk that is otherwise kept. */
+  readonly partitions?: ReadonlyMap<string, PlannedPartition> | undefined;
   readonly checks: readonly CheckResult[];
   /** Keyed by machine: the checks that block writes to it. */
   readonly blocked: ReadonlyMap<string, readonly string[]>;
@@ -54,13 +58,15 @@ export const digestPlan = (
 
 /** Builds the plan view shown to the operator. */
 export async function viewPlan(
-  { spec, rack, disks, checks, blocked, learned }: PlanViewInputs,
+  { spec, rack, disks, otherDisks, partitions, checks, blocked, learned }: PlanViewInputs,
   plan: Plan,
 ): Promise<PlanView> {
   const machines = spec.machines.map((entry): PlannedMachine => {
     const resolution = resolveMachine(entry, spec, rack);
     const machine = resolution.kind === 'found' ? resolution.machine : undefined;
     const chosen = disks.get(entry.name);
+    const others = otherDisks?.get(entry.name) ?? [];
+    const partition = partitions?.get(entry.name);
     const blockedBy = blocked.get(entry.name);
     const fingerprint = machine?.talos?.fingerprint;
     return {
@@ -72,12 +78,17 @@ export async function viewPlan(
       ...(machine?.uuid === undefined ? {} : { uuid: machine.uuid }),
       ...(fingerprint === undefined ? {} : { fingerprint }),
       ...(chosen === undefined ? {} : { writes: viewDisk(chosen.disk) }),
+      ...(others.length === 0 ? {} : { pool: others.map(({ disk }) => viewDisk(disk)) }),
+      ...(partition === undefined ? {} : { wipesPartition: partition }),
       ...(blockedBy === undefined ? {} : { blockedBy }),
     };
   });
+  const wipedOn = (name: string) =>
+    [disks.get(name), ...(otherDisks?.get(name) ?? [])].flatMap((one) => one?.id ?? []).join() ||
+    partitions?.get(name)?.label;
   return {
     rack: spec.name,
-    digest: await digestPlan(spec, machines, (name) => disks.get(name)?.id),
+    digest: await digestPlan(spec, machines, wipedOn),
     machines,
     steps: plan.map(({ id, title, machine, after, gates = [] }) => {
       const minutes = estimatedMinutes(id, learned);

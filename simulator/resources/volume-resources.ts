@@ -11,8 +11,11 @@ interface Volume {
 /** The system volumes that Talos is using. META stays in use until the reboot, even if its disk was wiped. */
 export function readyVolumes({ host, isConfigured, meta }: NodeView): readonly Volume[] {
   const held = [...(isConfigured ? ['EPHEMERAL'] : []), ...(meta === undefined ? [] : ['META']), 'STATE'];
-  const disk = host.disks.find(({ install }) => install !== undefined);
+  const system = host.disks.find(({ install }) => install !== undefined);
   return held.flatMap((id): Volume[] => {
+    // Talos locates a volume by its partition label. EPHEMERAL may be on any disk.
+    const candidates = id === 'EPHEMERAL' && system !== undefined ? [system, ...host.disks] : [system];
+    const disk = candidates.find((one) => one?.signatures.some(({ partitionLabel }) => partitionLabel === id));
     const partition = disk?.signatures.find(({ partitionLabel }) => partitionLabel === id)?.partition;
     if (disk !== undefined && partition !== undefined) return [{ id, on: { disk, partition } }];
     return id === 'META' ? [{ id, on: undefined }] : [];

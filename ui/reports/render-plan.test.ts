@@ -126,8 +126,18 @@ describe('renderPlan', () => {
   it('reports that an installed machine keeps its disk', () => {
     const machines = samplePlan.machines.map(({ writes: _, ...machine }) => machine);
     const text = renderPlan({ ...samplePlan, machines });
-    expect(text).toContain('no disk is written: Talos is already installed');
+    expect(text).toContain('no disk is wiped: Talos is already installed');
     expect(text).toContain('No disk will be wiped.');
+  });
+
+  it('lists a wiped partition among the losses', () => {
+    const wipesPartition = { label: 'EPHEMERAL', contents: 'etcd data' };
+    const machines = samplePlan.machines
+      .slice(0, 1)
+      .map(({ writes: _, ...machine }) => ({ ...machine, wipesPartition }));
+    const text = renderPlan({ ...samplePlan, machines });
+    expect(text).toContain('!! DATA WILL BE LOST on 1 partition:\n   cp-1 EPHEMERAL: etcd data');
+    expect(text).not.toMatch(/no disk/i);
   });
 
   it('is plain ASCII even if a disk model is not', () => {

@@ -97,8 +97,13 @@ function verificationLine({ kind, because }: MachineProof): string {
 function writeLines(machine: PlannedMachine): string[] {
   const disks = disksWritten(machine);
   if (disks.length > 0) return disks.flatMap(diskLines);
-  const { blockedBy } = machine;
-  if (blockedBy === undefined) return ['    no disk is written: Talos is already installed'];
+  const { blockedBy, wipesPartition } = machine;
+  if (wipesPartition !== undefined)
+    return [
+      ...wrapped(`wipes partition ${wipesPartition.label}`, '    '),
+      ...wrapped(`!! DESTROYS existing data: ${wipesPartition.contents}`, '    '),
+    ];
+  if (blockedBy === undefined) return ['    no disk is wiped: Talos is already installed'];
   return wrapped(`no disk is written: blocked by ${blockedBy.join(', ')}`, '    ');
 }
 
@@ -238,6 +243,18 @@ function unverifiedLines({ machines }: PlanView): string[] {
 }
 
 function summaryLines(plan: PlanView): string[] {
+  const partitions = plan.machines.flatMap(({ name, wipesPartition }) =>
+    wipesPartition === undefined ? [] : [`${name} ${wipesPartition.label}: ${wipesPartition.contents}`],
+  );
+  if (partitions.length === 0) return diskSummaryLines(plan);
+  return [
+    ...(plan.machines.flatMap(disksWritten).length === 0 ? [] : diskSummaryLines(plan)),
+    `!! DATA WILL BE LOST on ${plural(partitions.length, 'partition')}:`,
+    ...partitions.flatMap((line) => wrapped(line, '   ')),
+  ];
+}
+
+function diskSummaryLines(plan: PlanView): string[] {
   const written = plan.machines.flatMap(disksWritten).length;
   const lossy = disksWithLoss(plan);
   if (written === 0) return ['No disk will be wiped.'];

@@ -20,6 +20,8 @@ const etcdUnreachable = defineFault<{ problems: readonly string[] }>('installer/
   remedy: () => 'Wait for the control planes, then run the same command again.',
 });
 
+export const leaveEtcdStepId = (name: string): string => `leave-etcd/${name}`;
+
 type Member = EtcdCluster['members'][number];
 
 export interface LeaveEtcd {
@@ -71,7 +73,7 @@ export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
     return uncertain && known !== undefined ? BigInt(`0x${known}`) : undefined;
   };
   return defineStep<Member>({
-    id: `leave-etcd/${name}`,
+    id: leaveEtcdStepId(name),
     title: role === 'worker' ? `Verify that ${name} is not an etcd member` : `Remove ${name} from etcd`,
     machine: name,
     after,

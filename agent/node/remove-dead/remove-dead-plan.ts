@@ -4,7 +4,7 @@ import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { type BackupStepOptions, backupStep } from '../../etcd/backup/backup-step.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
-import { deleteNode } from '../reset/leave-kubernetes.ts';
+import { deleteNode } from '../reset/delete-node.ts';
 import { type ConfirmUnreachableOptions, confirmUnreachable, stillUnreachableGate } from './confirm-unreachable.ts';
 import { otherMembersHealthyGate, quorumWithoutMemberGate } from './etcd-gates.ts';
 import type { Fence } from './fence.ts';

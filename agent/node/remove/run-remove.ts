@@ -4,19 +4,21 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
+import { renderDisk } from '../../../rack/machines/matching/resolve-disk.ts';
 import type { OpenRack, RackPorts } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { drainNode } from '../../disruption/drain/drain-node.ts';
+import { warnOfEvictions } from '../../disruption/drain/warn-of-evictions.ts';
+import { takeNodeDown } from '../../disruption/take-node-down.ts';
+import { withUncordon } from '../../disruption/uncordon-on-exit.ts';
 import { backupDeps } from '../../etcd/backup/backup-deps.ts';
 import { backupStep } from '../../etcd/backup/backup-step.ts';
 import { proposeRemoveDead } from '../remove-dead/run-remove-dead.ts';
 import { isOtherMachine } from '../replace/needs-removal.ts';
 import { isRemoved, slotOf } from '../replace/slot-of.ts';
-import { cordonNode } from '../reset/leave-kubernetes.ts';
-import { proposeReset, type ResetOptions, resetSteps } from '../reset/run-reset.ts';
+import { previewReset, proposeReset, type ResetOptions, resetSteps } from '../reset/run-reset.ts';
 import { evacuateNode } from './evacuate-node.ts';
 import { removeFromLinstor } from './remove-from-linstor.ts';
 import { removeTalosconfigEndpoint } from './remove-talosconfig-endpoint.ts';
@@ -67,31 +69,45 @@ export async function leaveCluster(rack: OpenRack, entry: MachineSpec, options: 
   const { storage, unmovable = [] } = (await inspectStorage(rack, name)) ?? {};
   if (seen?.mode === 'configured' && unmovable.length > 0) throw dataLeftBehind({ name, reasons: unmovable });
   if (seen?.mode === 'configured' && storage?.replicas.some(({ node }) => node === name) === true) {
-    const moved = await evacuate(rack, entry, options);
-    if (moved.kind !== 'done') return moved;
-  } else
-    for (const reason of [...(storage === undefined ? [] : nodeLostBlockers(storage, name)), ...unmovable])
-      emit({ type: 'plan.doubted', reason: `Keep the disks of ${name}: ${reason}.` });
+    const wiped = (await previewReset(rack, entry, seen)).map(({ disk }) => renderDisk(disk));
+    emit({
+      type: 'plan.doubted',
+      reason: `After the volumes of ${name} have moved, a second plan wipes ${wiped.join(' and ')}.`,
+    });
+    return withUncordon(rack, async () => {
+      const moved = await evacuate(rack, entry, options);
+      return moved.kind === 'done' ? resetEvacuated(rack, options) : moved;
+    });
+  }
+  for (const reason of [...(storage === undefined ? [] : nodeLostBlockers(storage, name)), ...unmovable])
+    emit({ type: 'plan.doubted', reason: `Keep the disks of ${name}: ${reason}.` });
   return seen === undefined
     ? runProposal(rack, await proposeRemoveDead(rack, entry, options))
-    : resetEvacuated(rack, options);
+    : withUncordon(rack, () => resetEvacuated(rack, options));
 }
 
 /** Drains the node, then evacuates its replicas. Pods go first because a volume in use cannot leave the node. */
 async function evacuate(rack: OpenRack, entry: MachineSpec, { approval, stop }: ResetOptions): Promise<RunOutcome> {
   const { name } = entry;
   const { claim, cluster, journal } = rack;
-  const cordon = { ...cordonNode(entry, cluster.kube), after: [claim.step.id] };
-  const drain = drainNode(name, cluster.kube, [cordon.id]);
-  const saved = backupStep({ ...backupDeps(rack), after: [drain.id] });
+  const saved = backupStep({ ...backupDeps(rack), after: [] });
   const move = { ...evacuateNode(name, cluster.kube, [saved.id]), gates: [claim.gate] };
+  const takenDown = takeNodeDown(
+    entry,
+    { spec: rack.options.rackFile.spec, cluster, journal },
+    { after: [claim.step.id], steps: [saved, move], gates: [] },
+  );
   return runProposal(rack, {
-    ...(await proposeSteps(rack, [claim.step, cordon, drain, saved, move], {
+    ...(await proposeSteps(rack, [claim.step, ...takenDown], {
       machines: [entry],
       approval,
       done: `no volumes remain on ${name}`,
     })),
-    ensureReady: () => move.check(journal.pastOf(move.id), stop).then(() => undefined),
+    async ensureReady() {
+      await move.check(journal.pastOf(move.id), stop);
+      await warnOfEvictions(rack, [entry]);
+      return undefined;
+    },
   });
 }
 

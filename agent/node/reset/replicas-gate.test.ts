@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import { pass } from '../../../core/plan/gate.ts';
+import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { localVolume } from '../../../test/fakes/local-volume.ts';
 import { StorageRack } from '../../../test/fakes/storage-rack.ts';
@@ -15,6 +16,7 @@ const usual = {
     resources: whole as unknown,
     isKubeReachable: true,
     local: [] as KubeObject[],
+    otherSignatures: [] as string[],
   },
   ...{ devices: ['drbd1000'], signatures: ['gpt'], pool: 'data', offlineBecause: undefined as string | undefined },
 };
@@ -30,16 +32,25 @@ function planFor(given: Partial<typeof usual>) {
     kind === 'PersistentVolume' ? local : client.list(version, kind);
   const kube = <T>(use: (client: KubeClient) => T) =>
     use({ ...client, list, askService: async ({ path }) => answers[path] ?? linstorAnswer('view-storage-pools') });
-  const disks = ['sda', ...devices].map((name) => ({ name, serial: name, signatures }));
+  const others = (given.otherSignatures ?? []).map((signature) => ({
+    id: 'serial sdb' as DiskId,
+    disk: { name: 'sdb', serial: 'sdb', signatures: [signature] },
+  }));
+  const disks = [
+    ...['sda', ...devices].map((name) => ({ name, serial: name, signatures })),
+    ...others.map(({ disk }) => disk),
+  ];
   const find = async () => ({ mode: 'configured', bootMark: 'b1', systemDisk: 'sda', disks }) as never;
   const entry = spec.machines[0]!;
   return resetPlan({
-    ...{ entry, etcd: {}, isRunning: true, kube: isKubeReachable ? kube : undefined },
+    ...{ entry, spec, etcd: {}, isRunning: true, kube: isKubeReachable ? kube : undefined },
     claim: { step: { id: 'claim' }, gate: { check: async () => pass } },
-    copies: replicasGate(entry, { find, kube, clock }, { offlineBecause }),
+    copies: replicasGate(entry, { find, kube, clock, otherDisks: others.map(({ id }) => id) }, { offlineBecause }),
     machine: {
       find,
       approved: 'serial sda',
+      approvedOthers: others.map(({ id }) => id),
+      readOthers: async () => others,
       forget: async () => {},
       reset: () => Promise.reject(new Error('is wiped')),
     },
@@ -66,15 +77,20 @@ it.each<[string, string, Partial<typeof usual>]>([
   ['with an only replica on a data disk, given --offline-volumes', 'is wiped', allowed],
   [
     'with an only replica, and LVM on its system disk',
-    'may be on the system disk',
+    'may be on a disk that a reset',
     { ...allowed, signatures: ['lvm2-pv on sda7'] },
   ],
-  ['with an only replica in an unmanaged pool', 'may be on the system disk', { ...allowed, pool: 'other' }],
+  [
+    'with an only replica, and LVM beside EPHEMERAL on another disk',
+    'may be on a disk that a reset',
+    { ...allowed, otherSignatures: ['lvm2-pv on sdb2'] },
+  ],
+  ['with an only replica in an unmanaged pool', 'may be on a disk that a reset', { ...allowed, pool: 'other' }],
   ['with a volume in a local pool', 'shop/orders has its only replica on this node', inLocalPool],
   ['with a volume in a local pool, given --offline-volumes', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
   [
     'with a local pool that may be on its system disk',
-    'may be on the system disk',
+    'may be on a disk that a reset',
     { ...inLocalPool, offlineBecause: 'scratch', signatures: ['zfs on sda7'] },
   ],
 ])('the reset of a machine %s ends with "%s"', async (_what, end, given) => {

@@ -3,14 +3,16 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { readEtcdMembership } from '../../../rack/access/etcd-state.ts';
 import { isEtcdUnreachable, removeMember } from '../../../rack/access/remove-member.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
-import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
+import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { readSystemVolumes } from '../../../talos/index.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
 import { backupDeps } from '../../etcd/backup/backup-deps.ts';
+import { otherWipedDisks } from './other-wiped-disks.ts';
 import { replicasGate } from './replicas-gate.ts';
 import type { ResetDeps } from './reset-plan.ts';
 
-/** Builds the dependencies of a reset from the rack. `approved` is the disk shown to the operator. */
+/** Builds the dependencies of a reset from the rack. `approved` and `approvedOthers` are the disks shown to the operator. */
 export function resetDeps(
   rack: OpenRack,
   entry: MachineSpec,
@@ -18,10 +20,12 @@ export function resetDeps(
     isKubeReachable,
     isRunning,
     approved,
+    approvedOthers = [],
   }: {
     readonly isKubeReachable: boolean;
     readonly isRunning: boolean;
     readonly approved: DiskId | undefined;
+    readonly approvedOthers?: readonly DiskId[];
   },
   policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
 ): ResetDeps {
@@ -33,10 +37,12 @@ export function resetDeps(
   const find = machineFinder({ spec, ...watch });
   return {
     entry,
+    spec,
+    journal: rack.journal,
     kube: isKubeReachable ? kube : undefined,
     isRunning,
     claim,
-    copies: replicasGate(entry, { find, kube, clock: rack.ports.clock }, policy),
+    copies: replicasGate(entry, { find, kube, clock: rack.ports.clock, otherDisks: approvedOthers }, policy),
     backup: backupDeps(rack),
     etcd: {
       async own(signal) {
@@ -66,10 +72,18 @@ export function resetDeps(
     machine: {
       find,
       approved,
+      approvedOthers,
+      async readOthers(observation, signal) {
+        const { address } = observation;
+        const volumes = await talos({ ...entry, address }, (client) => readSystemVolumes(client, { signal }));
+        return otherWipedDisks(name, observation, volumes);
+      },
       forget: () => memory.forgetInstall(name, `${name} is reset`),
-      async reset({ address, disks, systemDisk }, signal) {
-        const disk = disks.find((one) => one.name === systemDisk);
-        if (disk !== undefined && approved !== undefined) await memory.recordDiskLayout(name, disk, approved);
+      async reset({ address, disks }, signal) {
+        for (const id of approved === undefined ? [] : [approved, ...approvedOthers]) {
+          const disk = disks.find((one) => idOf(one, disks) === id);
+          if (disk !== undefined) await memory.recordDiskLayout(name, disk, id);
+        }
         // Not graceful: the drain and etcd removal are already done, and Talos would wait for a member that has left.
         const wipe = { graceful: false, reboot: true, wipe: 'SYSTEM_DISK' as const };
         await talos({ ...entry, address }, (client) => client.reset(wipe, { signal }));

@@ -38,6 +38,8 @@ function step(first: object, approved: DiskId | undefined = approvedDisk) {
     entry,
     after: [],
     approved,
+    approvedOthers: [],
+    readOthers: async () => [],
     find: async () => now,
     forget: async () => void did.push('forgotten'),
     reset: async () => void did.push('reset'),

@@ -7,6 +7,7 @@ import type { FindMachine } from '../../../rack/machines/matching/find-machine.t
 import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
 import { decodeMachineHistory, encodeMachineSnapshot, resetStepId } from '../../../rack/memory/machine-history.ts';
 import { drbdDevices, unprobedDrbdCandidate } from '../../disruption/gates/drbd-devices.ts';
+import { decodeOtherDisks, encodeOtherDisks, type WipedDisk } from './other-wiped-disks.ts';
 
 const resetFailed = defineFault<{ name: string; stage: string }>('installer/reset-failed', {
   kind: 'operator',
@@ -22,9 +23,9 @@ const systemDiskChanged = defineFault<{ name: string; approved: string; now: str
     kind: 'operator',
     exitCode: 3,
     title: ({ name, approved, now }) =>
-      `The system disk of ${name} has changed: ${approved} was approved for wiping, but it is now ${now}`,
+      `The disks that a reset of ${name} wipes have changed: ${approved} was approved, but it would wipe ${now}`,
     state: () => 'None of its disks was touched.',
-    remedy: () => 'Run the same command again to review and approve the disk.',
+    remedy: () => 'Run the same command again to review and approve the disks.',
   },
 );
 
@@ -42,6 +43,10 @@ export interface ResetMachine {
   readonly after: readonly string[];
   /** The system disk shown to the operator. Absent if the machine was already in maintenance mode. */
   readonly approved: DiskId | undefined;
+  /** The other disks shown to the operator, which hold a system volume. */
+  readonly approvedOthers: readonly DiskId[];
+  /** Reads which other disks Talos would wipe now. */
+  readonly readOthers: (observation: TalosObservation, signal: AbortSignal) => Promise<readonly WipedDisk[]>;
   /** Whether a gate of this step queries LINSTOR. If not, a machine with DRBD in use is never reset. */
   readonly isLinstorGated?: boolean;
   readonly find: FindMachine;
@@ -51,23 +56,30 @@ export interface ResetMachine {
 }
 
 /**
- * Step that wipes the system disk and returns the machine to maintenance mode. The reset is requested only within one
- * boot: if the machine boots from its disk again, the operator has to investigate.
+ * Step that wipes the system disk and every disk with a system volume, and returns the machine to maintenance mode.
+ * The reset is requested only within one boot: if the machine boots from its disk again, the operator has to investigate.
  */
 export function resetMachine({
   entry,
   after,
   approved,
+  approvedOthers,
+  readOthers,
   isLinstorGated = false,
   find,
   forget,
   reset,
 }: ResetMachine): Step {
   const { name } = entry;
-  const ensureMayWipe = (observation: TalosObservation) => {
+  const ensureMayWipe = async (observation: TalosObservation, signal: AbortSignal) => {
     const now = systemDiskId(observation);
     if (now === undefined || now !== approved) {
       throw systemDiskChanged({ name, approved: approved ?? 'none', now: now ?? 'an unidentifiable disk' });
+    }
+    const others = (await readOthers(observation, signal)).map(({ id }) => id);
+    if (others.length !== approvedOthers.length || others.some((id) => !approvedOthers.includes(id))) {
+      const listOf = (ids: readonly DiskId[]) => [now, ...ids].join(' and ');
+      throw systemDiskChanged({ name, approved: listOf(approvedOthers), now: listOf(others) });
     }
     const devices = drbdDevices(observation);
     if (devices.length > 0 && !isLinstorGated) throw drbdInUse({ name, devices });
@@ -85,21 +97,26 @@ export function resetMachine({
       const recorded = decodeMachineHistory(past);
       if (mode === 'maintenance') {
         if (stage !== 'maintenance') return blocked(`is in maintenance mode, still in stage ${stage}`);
-        const left = describeLeftovers(observation, recorded.disk);
+        const left = [recorded.disk, ...decodeOtherDisks(past.memory)]
+          .map((disk) => describeLeftovers(observation, disk))
+          .find((one) => one !== undefined);
         return left === undefined ? done : blocked(`is in maintenance mode, ${left}`);
       }
       if (stage === 'resetting' || stage === 'rebooting') return blocked(stage);
       if (past.uncertain && recorded.bootMark !== bootMark) throw resetFailed({ name, stage });
-      ensureMayWipe(observation);
+      await ensureMayWipe(observation, signal);
       const unread = unprobedDrbdCandidate(observation);
       if (unread !== undefined) return blocked(`cannot yet tell whether DRBD uses ${unread}`);
-      const memory = encodeMachineSnapshot({ bootMark, disk: approved, macs: [] });
+      const memory = {
+        ...encodeMachineSnapshot({ bootMark, disk: approved, macs: [] }),
+        ...encodeOtherDisks(approvedOthers),
+      };
       return todo('runs from its disk', { found: observation, memory, untouched: true });
     },
     async apply({ bootMark }, signal) {
       const observation = await find(entry, signal);
       if (observation.mode !== 'configured' || observation.bootMark !== bootMark) return;
-      ensureMayWipe(observation);
+      await ensureMayWipe(observation, signal);
       // Record this before the wipe: with an empty disk, the machine can only boot from the network.
       await forget();
       await reset(observation, signal);

@@ -1,15 +1,16 @@
-import type { Gate } from '../../../core/plan/gate.ts';
+import { type Gate, pass, wait } from '../../../core/plan/gate.ts';
+import { inSequence } from '../../../core/plan/in-sequence.ts';
 import { done, type Plan, type Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
-import { drainNode } from '../../disruption/drain/drain-node.ts';
+import { type TakeDownDeps, takeNodeDown } from '../../disruption/take-node-down.ts';
 import { type BackupStepOptions, backupStep } from '../../etcd/backup/backup-step.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
-import { cordonNode, deleteNode } from './leave-kubernetes.ts';
+import { deleteNode } from './delete-node.ts';
 import { type ResetMachine, resetMachine } from './reset-machine.ts';
 
-export interface ResetDeps {
+export interface ResetDeps extends Pick<TakeDownDeps, 'spec' | 'journal'> {
   readonly entry: MachineSpec;
   readonly machine: Omit<ResetMachine, 'entry' | 'after'>;
   readonly etcd: Omit<LeaveEtcd, 'entry' | 'after'>;
@@ -27,35 +28,32 @@ export interface ResetDeps {
  * Plan that returns one machine to maintenance mode: cordon, drain, back up etcd, leave etcd if quorum holds without
  * it, and only then wipe the disk. Talos' own graceful reset is not used because it only logs a failed drain.
  */
-export function resetPlan({ entry, machine, etcd, kube, claim, copies, isRunning, backup }: ResetDeps): Plan {
-  const { name } = entry;
-  const claimed = kube === undefined ? [] : [claim.step];
+export function resetPlan(deps: ResetDeps): Plan {
+  const { entry, machine, etcd, kube, claim, copies, isRunning, backup, spec, journal } = deps;
   const gates = kube === undefined ? [] : [copies, claim.gate];
-  const drainSteps =
-    kube === undefined || !isRunning
-      ? []
-      : [
-          { ...cordonNode(entry, kube), after: [claim.step.id], gates: [copies] },
-          drainNode(name, kube, [`cordon/${name}`]),
-        ];
-  const drained = [...claimed, ...drainSteps].map(({ id }) => id).slice(-1);
-  const saved = backupUnlessEtcdLost(etcd, { ...backup, after: drained });
-  const before = [saved.id];
-  // Runs for every role: the machine itself reports whether it is a member.
-  const leave = { ...leaveEtcd({ ...etcd, entry, after: before }), gates };
-  const reset = {
-    ...resetMachine({ ...machine, entry, isLinstorGated: gates.includes(copies), after: [...before, leave.id] }),
-    gates,
-  };
-  return [
-    ...claimed,
-    ...drainSteps,
-    saved,
-    leave,
-    reset,
-    ...(kube === undefined ? [] : [deleteNode(name, kube, [reset.id])]),
+  const steps = [
+    backupUnlessEtcdLost(etcd, { ...backup, after: [] }),
+    // Runs for every role: the machine itself reports whether it is a member.
+    { ...leaveEtcd({ ...etcd, entry, after: [] }), gates },
+    { ...resetMachine({ ...machine, entry, isLinstorGated: gates.includes(copies), after: [] }), gates },
   ];
+  if (kube === undefined) return inSequence(steps);
+  const takenDown = isRunning
+    ? takeNodeDown(entry, { spec, journal, cluster: { kube } }, { after: [], steps, gates: [copies] })
+    : steps;
+  return inSequence([claim.step, ...takenDown, deleteNode(entry.name, kube, [])]);
 }
+
+/** Evaluates in advance what the etcd removal would refuse, so that such a node is not drained first. */
+export const etcdRemovalGate = (etcd: Omit<LeaveEtcd, 'after'>): Gate => ({
+  id: 'etcd-removal',
+  title: 'etcd keeps quorum without the node',
+  isFinal: true,
+  async check(_found, signal) {
+    const verdict = await leaveEtcd({ ...etcd, after: [] }).check({ uncertain: false, confirmed: false }, signal);
+    return verdict.kind === 'blocked' ? wait(verdict.reason) : pass;
+  },
+});
 
 /**
  * The backup step, skipped for a non-member when etcd is unreachable. Such a reset takes nothing from etcd, and must be

@@ -10,16 +10,20 @@ import { resolveMachine } from '../../../rack/machines/matching/resolve-machines
 import { resetStepId } from '../../../rack/memory/machine-history.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
-import { operate, type Proposal } from '../../../rack/run/operate.ts';
+import { type Proposal, runProposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { type DisksToWrite, viewPlan } from '../../../rack/run/view-plan.ts';
+import { warnOfEvictions } from '../../disruption/drain/warn-of-evictions.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
+import { withUncordon } from '../../disruption/uncordon-on-exit.ts';
 import { isKubernetesReachable, removalOutcome } from '../../disruption/without-kubernetes.ts';
+import { leaveEtcdStepId } from '../../etcd/member/leave-etcd.ts';
 import { classifyEarlierReset } from './earlier-reset.ts';
+import { decodeOtherDisks, type WipedDisk } from './other-wiped-disks.ts';
 import { resetDeps } from './reset-deps.ts';
 import { systemDiskId } from './reset-machine.ts';
-import { resetPlan } from './reset-plan.ts';
+import { etcdRemovalGate, resetPlan } from './reset-plan.ts';
 
 export interface ResetOptions extends RackOptions, Partial<Pick<DisruptionPolicy, 'offlineBecause'>> {
   /** The machine's name in the rack file. */
@@ -43,15 +47,24 @@ const systemDiskUnknown = defineFault<{ name: string }>('installer/system-disk-u
 export const runReset = (options: ResetOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, reset);
 
-const reset = (options: ResetOptions): RackJob =>
-  operate({ steps: async (rack) => resetSteps(rack, options), propose: (rack) => proposeReset(rack, options) });
+const reset = (options: ResetOptions): RackJob => ({
+  steps: async (rack) => resetSteps(rack, options),
+  work: (rack) => resetNode(rack, options),
+});
+
+/** Proposes and runs the reset. If it stops before the machine is changed, the node is uncordoned again. */
+export const resetNode = (rack: OpenRack, options: ResetOptions): Promise<RunOutcome> =>
+  withUncordon(rack, async () => {
+    const proposal = await proposeReset(rack, options);
+    return 'early' in proposal ? proposal.early : runProposal(rack, proposal);
+  });
 
 /** Returns the steps that may run, as far as they are known before inspecting the machine. */
 export const resetSteps = (rack: OpenRack, options: ResetOptions): Plan =>
   resetPlan(resetDeps(rack, entryOf(options), { isKubeReachable: true, isRunning: true, approved: undefined }));
 
 /**
- * Proposes resetting one machine, showing the disk to be wiped. `tighten` lets the caller make the volume gate
+ * Proposes resetting one machine, showing the disks to be wiped. `tighten` lets the caller make the volume gate
  * stricter.
  */
 export async function proposeReset(
@@ -69,27 +82,35 @@ export async function proposeReset(
 
   const talos = observed(rack, entry);
   const earlier = classifyEarlierReset(memory, name, talos);
-  const isResumed = earlier === 'going-on';
-  const disks = diskToWipe(name, talos, isResumed);
+  const id = resetStepId(name);
+  const isUnfinished = earlier === 'going-on';
+  const disks = diskToWipe(name, talos, isUnfinished);
+  const recordedOthers = isUnfinished ? decodeOtherDisks(journal.pastOf(id).memory) : [];
+  const others = await readOtherDisks(rack, entry, talos).catch((thrown: unknown) => {
+    // A machine that is being reset may stop responding at any moment.
+    if (isUnfinished && faultFrom(thrown).kind === 'environment') return undefined;
+    throw thrown;
+  });
+  // The earlier approval covers only the disks that were shown then.
+  const isResumed = isUnfinished && (others ?? []).every((one) => recordedOthers.includes(one.id));
+  const approvedOthers = others?.map((one) => one.id) ?? recordedOthers;
   // When resuming, use the disk that was approved earlier: a partly reset machine may no longer report it.
-  const approved = (isResumed ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
+  const approved = (isUnfinished ? memory.resetOf(name).disk : undefined) ?? disks.get(name)?.id;
   const isKubeReachable = await isKubernetesReachable(rack);
   const isRunning = talos?.mode !== 'maintenance';
-  const deps = resetDeps(rack, entry, { isKubeReachable, isRunning, approved }, { offlineBecause });
+  const deps = resetDeps(rack, entry, { isKubeReachable, isRunning, approved, approvedOthers }, { offlineBecause });
   const plan = resetPlan({ ...deps, copies: tighten(deps.copies) });
   const spec = { ...rackFile.spec, machines: [entry] };
-  const view = await viewPlan({ spec, rack: watch.rack(), disks, checks: [], blocked: new Map() }, plan);
+  const otherDisks = new Map([[name, others ?? []]]);
+  const view = await viewPlan({ spec, rack: watch.rack(), disks, otherDisks, checks: [], blocked: new Map() }, plan);
   return {
     view,
     async ensureReady() {
-      const id = resetStepId(name);
       const past = earlier === 'void' ? { uncertain: false, confirmed: false } : journal.pastOf(id);
-      // Report anything that blocks the wipe before running the steps that lead up to it.
-      const wipe = plan.find((step) => step.id === id);
-      await wipe?.check(past, stop).catch((thrown: unknown) => {
-        // The step itself waits for a machine that is briefly unreachable.
-        if (faultFrom(thrown).kind !== 'environment') throw thrown;
-      });
+      // Report anything that blocks the etcd removal or the wipe before running the steps that lead up to them.
+      for (const step of plan.filter((one) => one.id === id || one.id === leaveEtcdStepId(name)))
+        await step.check(step.id === id ? past : journal.pastOf(step.id), stop).catch(ignoreEnvironmentFault);
+      if (isKubeReachable && isRunning) await warnOfEvictions(rack, [entry]).catch(ignoreEnvironmentFault);
       return undefined;
     },
     ask: async () => (isResumed ? 'an earlier run' : requestApproval(view, [name], approval)),
@@ -101,6 +122,38 @@ export async function proposeReset(
     },
     ...removalOutcome(rack, { name, what: `${name} is in maintenance mode`, isKubeReachable }),
   };
+}
+
+/**
+ * Checks what a reset of this running machine would refuse regardless of its volumes, and returns the disks that it
+ * would wipe. For operations that disrupt the machine before they propose the reset.
+ */
+export async function previewReset(
+  rack: OpenRack,
+  entry: MachineSpec,
+  talos: TalosObservation,
+): Promise<readonly WipedDisk[]> {
+  const { etcd } = resetDeps(rack, entry, { isKubeReachable: true, isRunning: true, approved: undefined });
+  await etcdRemovalGate({ ...etcd, entry })
+    .check(undefined, rack.options.stop)
+    .catch(ignoreEnvironmentFault);
+  return [...diskToWipe(entry.name, talos, false).values(), ...((await readOtherDisks(rack, entry, talos)) ?? [])];
+}
+
+/** Reads the other disks that a reset wipes. Returns `undefined` if the machine is not running from its disk. */
+async function readOtherDisks(
+  rack: OpenRack,
+  entry: MachineSpec,
+  talos: TalosObservation | undefined,
+): Promise<readonly WipedDisk[] | undefined> {
+  if (talos?.mode !== 'configured' || talos.stage === 'resetting') return undefined;
+  const { machine } = resetDeps(rack, entry, { isKubeReachable: false, isRunning: true, approved: undefined });
+  return machine.readOthers(talos, rack.options.stop);
+}
+
+/** The steps themselves wait for a machine that is briefly unreachable. */
+function ignoreEnvironmentFault(thrown: unknown): void {
+  if (faultFrom(thrown).kind !== 'environment') throw thrown;
 }
 
 const entryOf = ({ rackFile, machine }: ResetOptions): MachineSpec => ensureMachine(rackFile.spec, machine);

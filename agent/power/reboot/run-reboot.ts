@@ -22,6 +22,7 @@ import { withUncordon } from '../../disruption/uncordon-on-exit.ts';
 import { checkVolumesAfterReboot } from '../../disruption/volumes/check-volumes-after-reboot.ts';
 import { waitHealthy } from '../../disruption/wait-healthy.ts';
 import { backupStep } from '../../etcd/backup/backup-step.ts';
+import { etcdPartitions } from '../../etcd/member/etcd-partitions.ts';
 import { memberDeps } from '../../etcd/member/member-deps.ts';
 import { waitForVotingMember } from '../../etcd/member/wait-for-voting-member.ts';
 import { bypassVip } from './bypass-vip.ts';
@@ -105,6 +106,7 @@ export const runReboot = (
         machines: [entry],
         approval,
         losing,
+        partitions: await etcdPartitions(rack, wipesEtcdData ? [entry] : []),
         done: `${name} has rebooted and is a voting etcd member`,
       })),
       async plan(by) {

@@ -15,7 +15,7 @@ import { withoutClusterConfirmation } from '../../node/add/without-cluster-confi
 import { isOtherMachine } from '../../node/replace/needs-removal.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
 import { slotOf } from '../../node/replace/slot-of.ts';
-import { deleteNode } from '../../node/reset/leave-kubernetes.ts';
+import { deleteNode } from '../../node/reset/delete-node.ts';
 import { resetDeps } from '../../node/reset/reset-deps.ts';
 import { proposeWipe } from '../../node/wipe/run-wipe.ts';
 import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';

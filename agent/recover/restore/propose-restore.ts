@@ -6,6 +6,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
+import { etcdPartitions } from '../../etcd/member/etcd-partitions.ts';
 import { findFence } from '../../node/remove-dead/fence.ts';
 import { isRemoved } from '../../node/replace/slot-of.ts';
 import type { ControlPlaneStates } from './classify-control-planes.ts';
@@ -37,12 +38,15 @@ export async function proposeRestore(
     ...(await proposeSteps(rack, plan, {
       machines: [...living, ...dead],
       approval,
+      partitions: await etcdPartitions(rack, living),
       losing: { names: [rackFile.spec.name], does: 'discards all changes since the backup in cluster' },
       done: `etcd was restored on ${living.map(({ name }) => name).join(', ')} to its state at ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
     })),
     async ensureReady() {
       emit({ type: 'plan.doubted', reason: describeDataLoss(backup, ports.clock.now().getTime()) });
       if (dead.length > 0) emit({ type: 'plan.doubted', reason: powerOnFirstWarning(fenced) });
+      // A dry run evaluates the same conditions once, without the waiting periods.
+      if (readOnly) return undefined;
       // A machine that an earlier run removed is checked for unreachability only once, by the plan itself.
       const isNew = ({ id, machine = '' }: Step) => id.startsWith('silent/') && !isRemoved(rack, machine);
       const starting =

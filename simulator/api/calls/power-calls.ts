@@ -10,6 +10,7 @@ import { installUpgrade } from '../../disk/sim-disk.ts';
 import { leaveEtcdIfMember } from '../../etcd/etcd-calls.ts';
 import { connectEtcdCluster } from '../../etcd/reach-etcd.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
+import { readyVolumes } from '../../resources/volume-resources.ts';
 import { schematicOf, versionOf } from '../image-store.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
@@ -129,10 +130,12 @@ function planWipe(node: TalosNode, request: ResetRequest): () => void {
   const known = systemDisk?.signatures.map(({ partitionLabel }) => partitionLabel) ?? [];
   const unknown = labels.find((label) => !known.includes(label));
   if (unknown !== undefined) throw new Refusal(status.UNKNOWN, `reset failed: no partition ${unknown}`);
+  // Talos wipes the whole of every disk that holds a system volume, whatever else is on it.
+  const systemDisks = [systemDisk, ...readyVolumes(node).map(({ on }) => on?.disk)];
   return () => {
     for (const disk of userDisks) disk.erase();
     if (mode === WipeMode.USER_DISKS) return;
-    if (systemPartitionsToWipe.length === 0) systemDisk?.erase();
+    if (systemPartitionsToWipe.length === 0) for (const disk of systemDisks) disk?.erase();
     else for (const label of labels) systemDisk?.erasePartition(label);
   };
 }

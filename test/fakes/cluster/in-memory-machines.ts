@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { EtcdCluster, type EtcdMember } from '../../../simulator/etcd/sim-etcd.ts';
 import { seededRandom } from '../../../simulator/seeded-random.ts';
-import type { TalosClient } from '../../../talos/index.ts';
+import { resourceKinds, type TalosClient } from '../../../talos/index.ts';
 import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 
 export interface InMemoryMachine {
@@ -14,6 +14,8 @@ export interface InMemoryMachine {
   isOn: boolean;
   boots: number;
   wipes: number;
+  /** The serial of a second disk, which holds EPHEMERAL and a user volume. Empty if it reports none. */
+  ephemeralOn?: string | undefined;
   config?: MachineSpec | undefined;
   /** The etcd member in its data directory, even after etcd has removed it. */
   member?: EtcdMember | undefined;
@@ -62,7 +64,7 @@ export class InMemoryMachines {
   }
 
   observe(address: string): TalosObservation {
-    const { mac, config, boots } = this.#at(address);
+    const { mac, config, boots, ephemeralOn } = this.#at(address);
     const disk = {
       name: 'sda',
       path: '/dev/sda',
@@ -73,8 +75,17 @@ export class InMemoryMachines {
       readOnly: false,
       signatures: [],
     };
+    const { serial: _, ...anonymous } = disk;
+    const second = {
+      ...anonymous,
+      name: 'sdb',
+      path: '/dev/sdb',
+      signatures: config === undefined ? [] : ['xfs EPHEMERAL on sdb1', 'xfs u-data on sdb2'],
+      ...(ephemeralOn === '' ? {} : { serial: ephemeralOn ?? '' }),
+    };
+    const disks = ephemeralOn === undefined ? [disk] : [disk, second];
     return {
-      ...{ ...inMaintenance, address, bootMark: `${mac} ${boots}`, disks: [disk], leftovers: [] },
+      ...{ ...inMaintenance, address, bootMark: `${mac} ${boots}`, disks, leftovers: [] },
       uuid: `4c4c4544-0042-3510-8052-${mac.replaceAll(':', '')}`,
       links: [{ name: 'eth0', mac, isUp: true, isPhysical: true }],
       ...(config && { mode: 'configured', stage: 'running', systemDisk: 'sda' }),
@@ -107,9 +118,10 @@ export class InMemoryMachines {
         machine.member = undefined;
       },
       listFiles: () => (machine.member === undefined ? [] : [{ relativePath: 'member' }]),
-      cosiList: async () => [
-        { id: 'eth0', spec: { type: 'ether', kind: '', altNames: [], hardwareAddr: machine.mac } },
-      ],
+      cosiList: async ({ type }: { type: string }) =>
+        type === resourceKinds.volumeStatuses.type
+          ? [{ id: 'EPHEMERAL', spec: { parentLocation: machine.ephemeralOn === undefined ? '/dev/sda' : '/dev/sdb' } }]
+          : [{ id: 'eth0', spec: { type: 'ether', kind: '', altNames: [], hardwareAddr: machine.mac } }],
       shutdown: async () => this.off(machine),
       reset: async () => {
         this.off(machine);

@@ -35,6 +35,8 @@ export class InMemoryRack {
   readonly kubernetes: InMemoryKubernetes;
   readonly journal: Journal;
   readonly clock: VirtualClock;
+  /** The events of all runs. */
+  readonly events: Parameters<Emit>[0][] = [];
   spec: RackSpec = { ...healthySpec, machines: [] };
   power: MachinePower | undefined;
 
@@ -97,6 +99,7 @@ export class InMemoryRack {
   ): Promise<string> {
     const [leaving, scouting] = [new AbortController(), new AbortController()];
     const rack = this.#open(leaving.signal, (event) => {
+      this.events.push(event);
       if (event.type === 'step.done') afterStep(event.step, () => leaving.abort());
     });
     const scout = rack.watch.scout(minutes(2), scouting.signal);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineDifferences } from '../../../agent/index.ts';
+import { disksWritten } from '../../../core/plan/plan-view.ts';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit, faultsOf } from '../harness/expect-exit.ts';
 import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
@@ -131,7 +132,21 @@ describe('rackwright reset', () => {
       await testRack.changeFile((text) => text.replace(/manifest: .*/, 'manifest: gone.yaml'));
       succeeded(await testRack.run(['reset', 'rack.yaml', 'cp-2', ...yes('cp-2')]));
       expect(members(testRack)).toEqual(['cp-1', 'cp-3']);
-      expectExit(await testRack.run(['reset', 'rack.yaml', 'node-1', ...yes('node-1')]), 0);
+      const [system, data] = testRack.rack.machine('node-1').disks.toSorted((one, other) => other.wipes - one.wipes);
+      system!.signatures = system!.signatures.filter(({ partitionLabel }) => partitionLabel !== 'EPHEMERAL');
+      data!.signatures = [
+        { partition: 0, name: 'gpt' },
+        { partition: 1, name: 'xfs', partitionLabel: 'EPHEMERAL' },
+        { partition: 2, name: 'xfs', partitionLabel: 'u-data' },
+      ];
+      testRack.rack.machine('node-1').rescanDisks();
+      const worker = await testRack.run(['reset', 'rack.yaml', 'node-1', ...yes('node-1')]);
+      expectExit(worker, 0);
+      const shown = worker.events.flatMap((event) =>
+        event.type === 'plan.proposed' ? event.plan.machines.flatMap(disksWritten) : [],
+      );
+      expect(shown.map(({ path }) => path)).toEqual([system!.hardware.path, data!.hardware.path]);
+      expect([shown[1]?.signatures.join(), data!.signatures]).toEqual([expect.stringContaining('u-data'), []]);
       const before = testRack.rack.statistics().machines;
       expect(before.get('cp-2')?.maintenanceBoots).toBe(2);
       expect(before.get('node-1')?.maintenanceBoots).toBe(2);
@@ -160,6 +175,7 @@ describe('rackwright reset', () => {
       succeeded(await testRack.up(yes('demo')));
       const run = await testRack.run(['reset', 'rack.yaml', 'cp-1', ...yes('cp-1')]);
       expectExit(run, 3, 'installer/quorum-in-danger');
+      expect(run.events).not.toContainEqual(expect.objectContaining({ type: 'plan.approved' }));
       expect(members(testRack)).toEqual(['cp-1']);
     }));
 });

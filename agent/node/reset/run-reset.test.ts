@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest';
+import { isCordoned } from '../../../cluster/index.ts';
+import { disksWritten } from '../../../core/plan/plan-view.ts';
+import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
+import { resetNode } from './run-reset.ts';
+
+const reset: InMemoryCommand = (rack, _entry, options) => resetNode(rack, options);
+const shownDisks = ({ events }: InMemoryRack) =>
+  events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.machines.flatMap(disksWritten) : []));
+const cordoned = ({ kubernetes }: InMemoryRack) =>
+  kubernetes.nodes().flatMap((node) => (isCordoned(node) ? [node.metadata.name] : []));
+
+describe('reset', () => {
+  it('shows the disk that holds EPHEMERAL with everything else on it', async () => {
+    const rack = await InMemoryRack.start();
+    rack.machine('node-1').ephemeralOn = 'NVME-1';
+    expect(await rack.run(reset, 'node-1')).toBe('done');
+    expect(shownDisks(rack)).toMatchObject([
+      { path: '/dev/sda' },
+      { serial: 'NVME-1', signatures: ['xfs EPHEMERAL on sdb1', 'xfs u-data on sdb2'] },
+    ]);
+  });
+
+  it('wipes nothing and uncordons the node if EPHEMERAL is on a different disk than when the plan was approved', async () => {
+    const rack = await InMemoryRack.start();
+    const machine = rack.machine('node-1');
+    const outcome = await rack.run(reset, 'node-1', (step) => {
+      if (step === 'drain/node-1') machine.ephemeralOn = 'NVME-1';
+    });
+    expect([outcome, machine.wipes, cordoned(rack)]).toEqual(['installer/system-disk-changed', 0, []]);
+  });
+
+  it('refuses before the cordon if the disk that holds EPHEMERAL cannot be identified', async () => {
+    const rack = await InMemoryRack.start();
+    rack.machine('node-1').ephemeralOn = '';
+    expect([await rack.run(reset, 'node-1'), cordoned(rack)]).toEqual(['installer/volume-disk-unknown', []]);
+  });
+
+  it('reports that the node stays cordoned if it stops after leaving etcd', async () => {
+    const rack = await InMemoryRack.start();
+    await rack.run(reset, 'cp-3', (step, interrupt) => {
+      if (step === 'leave-etcd/cp-3') interrupt();
+    });
+    expect(cordoned(rack)).toEqual(['cp-3']);
+    expect(rack.events.at(-1)).toMatchObject({ reason: expect.stringContaining('cp-3 is still cordoned') as string });
+  });
+
+  it('refuses the only control plane before the approval and the cordon', async () => {
+    const rack = await InMemoryRack.start({ controlPlanes: 1 });
+    expect([await rack.run(reset, 'cp-1'), cordoned(rack)]).toEqual(['installer/quorum-in-danger', []]);
+    expect(rack.events.map(({ type }) => type)).not.toContain('plan.approved');
+  });
+});
