@@ -73,6 +73,7 @@ export { ActivityLog, renderBootActivity } from './reading/activity-log.ts';
 export { compareSchematic } from './reading/compare-schematic.ts';
 export { ConsoleCertificates } from './reading/console-certificates.ts';
 export { describePull } from './reading/describe-pull.ts';
+export { isBootstrapRequested } from './reading/is-bootstrap-requested.ts';
 export { openTalosReader, type TalosReader } from './reading/open-reader.ts';
 export { type BootEntries, fallbackKey, nextBootEntryDiffers, readBootEntries } from './reading/read-boot-entries.ts';
 export { readEtcdPartition } from './reading/read-etcd-partition.ts';

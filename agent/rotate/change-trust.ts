@@ -39,8 +39,8 @@ export function changeTrust(rack: OpenRack, entry: MachineSpec, phase: RotationP
         return todo('machine config not updated yet', {
           found: { running, config: withCaTrust(running, authority, trust) },
         });
-      if (!(await verifyPhase(entry, { rotation, phase }, ports, signal)))
-        return blocked('still accepts certificates from the old CA');
+      const missing = await verifyPhase(entry, { rotation, phase }, ports, signal);
+      if (missing !== undefined) return blocked(missing);
       if (authority === 'osCa' || !past.uncertain) return done;
       // A node stays Ready for most of a minute after its kubelet is locked out, so watch its Lease instead.
       const lease = await cluster.kube((client) =>

@@ -1,6 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
+import { faultFrom } from '../../core/fault.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
 import { createClusterCa } from '../../talos/index.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
@@ -14,7 +15,7 @@ const [from, to] = [await createClusterCa('osCa', ports), await createClusterCa(
 const rotation = { authority: 'osCa', from, to } as const;
 
 /** Probes a machine that accepts these CAs. The first one signed its server certificate. */
-async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...Side[]]): Promise<boolean> {
+async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...Side[]]): Promise<string | undefined> {
   const server = await serveTalos({
     authority: { key: rotation[trusted[0]].key, crt: trusted.map((side) => rotation[side].crt).join('\n') },
     demandsClientCertificate: true,
@@ -30,18 +31,20 @@ async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...S
 }
 
 describe('verifyPhase', () => {
-  it('fails the accept phase while certificates from the new CA are rejected', async () => {
-    await expect(prove('accept', 'from')).rejects.toMatchObject({ code: expect.stringMatching(/^talos/) as string });
-    expect(await prove('accept', 'from', 'to')).toBe(true);
+  it('waits in the accept phase while certificates from the new CA are rejected', async () => {
+    // Depending on timing, TLS 1.3 reports a rejected client certificate as an alert or as a closed connection.
+    const outcome = await prove('accept', 'from').catch((thrown: unknown) => faultFrom(thrown).kind);
+    expect(outcome).toMatch(/new CA|^environment$/);
+    expect(await prove('accept', 'from', 'to')).toBeUndefined();
   });
 
-  it('fails the issue phase while the machine serves a certificate from the old CA', async () => {
-    await expect(prove('issue', 'from', 'to')).rejects.toMatchObject({ code: 'talos/foreign-certificate' });
-    expect(await prove('issue', 'to', 'from')).toBe(true);
+  it('waits in the issue phase while the machine serves a certificate from the old CA', async () => {
+    expect(await prove('issue', 'from', 'to')).toMatch(/new CA/);
+    expect(await prove('issue', 'to', 'from')).toBeUndefined();
   });
 
-  it('fails the retire phase while certificates from the old CA are accepted', async () => {
-    expect(await prove('retire', 'to', 'from')).toBe(false);
-    expect(await prove('retire', 'to')).toBe(true);
+  it('waits in the retire phase while certificates from the old CA are accepted', async () => {
+    expect(await prove('retire', 'to', 'from')).toMatch(/old CA/);
+    expect(await prove('retire', 'to')).toBeUndefined();
   });
 });

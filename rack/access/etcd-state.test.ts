@@ -66,14 +66,19 @@ describe('readEtcdState', () => {
 
   it('distinguishes a bootstrapped etcd that is still pulling its image from one waiting for bootstrap', async () => {
     const image = /^pulling registry\.k8s\.io\/etcd:v3\.6\.12; last error: .*connection reset by peer/;
-    expect(await readEtcdState(machine('Preparing', ['']), signal)).toEqual({
+    expect(await readEtcdState(machine('Preparing', [''], [], ['Running pre state']), signal)).toEqual({
       kind: 'waiting',
-      isTold: false,
+      isTold: true,
       says: expect.stringMatching(image) as string,
     });
-    const told = machine('Preparing', [''], [], ['Bootstrap requested', 'Running pre state']);
-    expect(await readEtcdState(told, signal)).toMatchObject({ kind: 'waiting', isTold: true });
-    const failed = machine('Failed', [''], [], ['Bootstrap requested', 'Failed to run pre stage: no image']);
+    const idle = {
+      ...machine('Preparing', ['']),
+      dmesg: async function* () {
+        yield Buffer.from('[talos] service[etcd](Preparing): Running pre state\n');
+      },
+    };
+    expect(await readEtcdState(idle, signal)).toEqual({ kind: 'waiting', isTold: false });
+    const failed = machine('Failed', [''], [], ['Failed to run pre stage: no image']);
     expect(await readEtcdState(failed, signal)).toEqual({
       kind: 'waiting',
       says: 'service failed: Failed to run pre stage: no image',

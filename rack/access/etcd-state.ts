@@ -1,5 +1,5 @@
 import { Fault } from '../../core/fault.ts';
-import { describePull, type TalosClient } from '../../talos/index.ts';
+import { describePull, isBootstrapRequested, type TalosClient } from '../../talos/index.ts';
 
 /** The state of etcd on one control plane. */
 export type EtcdView =
@@ -35,7 +35,7 @@ export async function readEtcdState(
     const data = await findEtcdData(client, signal);
     if (data === 'none') {
       const says = await describePull(client, 'etcd', { signal });
-      const isTold = etcd.messages.includes('Bootstrap requested');
+      const isTold = await isBootstrapRequested(client, { signal });
       return { kind: 'waiting', isTold, ...(says === undefined ? {} : { says }) };
     }
     const reason =

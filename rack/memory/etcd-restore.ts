@@ -5,6 +5,8 @@ import { forgetSteps } from './forget-steps.ts';
 export const restoreStepId = 'restore-etcd';
 /** The step that wipes the old etcd data on a control plane. */
 export const wipeEtcdStepId = (name: string) => `empty-etcd/${name}`;
+/** The step that clears the API caches on a worker. */
+export const restartClientsStepId = (name: string) => `restart-clients/${name}`;
 
 /** The last step of a restore. */
 export const releaseStepId = 'release-controllers';
@@ -35,10 +37,11 @@ export function etcdRestore(journal: Pick<Journal, 'entries' | 'pastOf' | 'appen
       return uncertain ? memory?.['machine'] : undefined;
     },
     begin(reason) {
-      const emptied = journal.entries.flatMap(({ record }) =>
-        record.type === 'step.confirmed' && record.step.startsWith(wipeEtcdStepId('')) ? [record.step] : [],
+      const prefixes = [wipeEtcdStepId(''), restartClientsStepId('')];
+      const perMachine = journal.entries.flatMap(({ record }) =>
+        record.type === 'step.confirmed' && prefixes.some((one) => record.step.startsWith(one)) ? [record.step] : [],
       );
-      return forgetSteps(journal, [restoreStepId, releaseStepId, ...emptied], reason);
+      return forgetSteps(journal, [restoreStepId, releaseStepId, ...perMachine], reason);
     },
   };
 }

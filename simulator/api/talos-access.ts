@@ -11,7 +11,7 @@ const allowedRoles: Readonly<Record<string, readonly string[]>> = {
     ...['Containers', 'DiskUsage', 'Memory', 'Mounts', 'Netstat', 'Processes', 'Stats'],
   ]),
   ...rules(['os:admin', 'os:operator'], 'machine.MachineService', [
-    ...['Reboot', 'Shutdown', 'ImagePull', 'EtcdAlarmDisarm', 'EtcdDefragment'],
+    ...['Reboot', 'Shutdown', 'ServiceRestart', 'ImagePull', 'EtcdAlarmDisarm', 'EtcdDefragment'],
   ]),
   ...rules(['os:admin', 'os:operator', 'os:etcd:backup'], 'machine.MachineService', ['EtcdSnapshot']),
   ...rules(['os:admin', 'os:meta:writer'], 'machine.MachineService', ['MetaWrite', 'MetaDelete']),

@@ -9,6 +9,7 @@ import { Refusal } from '../api/talos-call.ts';
 import { matchDisk } from '../disk/match-disk.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { isTalosAtLeast } from '../node/talos-release.ts';
+import { pace } from '../time/pace.ts';
 import { needsReboot } from './needs-reboot.ts';
 import { type NodeConfig, readNodeConfig } from './node-config.ts';
 import { unifiedDiff } from './unified-diff.ts';
@@ -111,7 +112,8 @@ function applyWhileRunning(node: TalosNode, config: NodeConfig, request: ApplyCo
     else persist();
     const trusted = node.config?.trusted.join();
     if (used === Mode.NO_REBOOT || used === Mode.TRY) node.change({ config });
-    if (node.config?.trusted.join() !== trusted) void node.renewCertificate();
+    if (node.config?.trusted.join() !== trusted)
+      void node.host.clock.sleep(pace.reloadTrust).then(() => node.renewCertificate());
     if (used === Mode.REBOOT) {
       node.isRebootDue = true;
       node.act({ sequence: 'reboot', actorId: node.events.newActor(), stage: 'rebooting', end: 'kexec' });

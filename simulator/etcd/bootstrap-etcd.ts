@@ -13,6 +13,7 @@ export async function bootstrapEtcd(node: TalosNode, request: BootstrapRequest):
     checkBootstrapAvailable(node);
     await waitForTimeSync(node);
     const { install, ca, source } = validateBootstrap(node, request);
+    node.say('service[etcd](Finished): Bootstrap requested');
     const { cluster, member } = fabric.etcd.bootstrap(ca, node.hostname, node.address);
     install.etcd = { clusterId: cluster.id, memberId: member.id };
     if (source !== undefined) fabric.restorePlane(source, cluster.id);

@@ -50,6 +50,7 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
   try {
     do {
       if (node.config !== undefined && node.config.cluster.trusted.join() !== serving.cluster.trusted.join()) {
+        if (!(await stillOn(pace.reloadTrust))) return;
         serving = node.config;
         await close();
         if (!(await stillOn(pace.startControlPlane))) return;

@@ -47,6 +47,8 @@ export const pace = {
   /** Leaving the etcd cluster; 5 s in Talos. */
   leaveEtcd: millis(500),
   promoteLearner: millis(1000),
+  /** From a config with other CAs until apid and the API server use them. Not scaled down. */
+  reloadTrust: seconds(4),
   startControlPlane: millis(1200),
   /** The real kubelet's interval. */
   renewLease: seconds(10),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { dig, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
-import { releaseVolumes } from './release-volumes.ts';
+import { describePodLosses, releaseVolumes } from './release-volumes.ts';
 
 const pod = (name: string, more: object = {}, nodeName = 'node-1'): KubeObject => ({
   ...{ apiVersion: 'v1', kind: 'Pod' },
@@ -34,4 +34,31 @@ it('deletes every pod that uses a volume, and waits until none is attached', asy
   expect(await check()).toEqual({ kind: 'blocked', reason: 'waiting for pv-db to be detached' });
   objects['VolumeAttachment'] = [];
   expect(await check()).toEqual({ kind: 'done' });
+});
+
+const scratch: KubeObject = {
+  ...pod('build', { ownerReferences: [{ kind: 'Job' }] }),
+  spec: { nodeName: 'node-1', volumes: [{ ephemeral: { volumeClaimTemplate: {} } }] },
+};
+const clientWith = (...pods: KubeObject[]) => ({ list: async () => pods }) as unknown as KubeClient;
+
+it('counts a generic ephemeral volume as a volume', async () => {
+  const step = releaseVolumes(['node-1'], { kube: (use) => use(clientWith(scratch)), after: [] });
+  expect(await step.check({ uncertain: false, confirmed: false }, new AbortController().signal)).toMatchObject({
+    kind: 'todo',
+    reason: 'pods using volumes: default/build',
+  });
+});
+
+it('names the pods that do not come back and those that lose data', async () => {
+  const client = clientWith(
+    pod('db'),
+    pod('web'),
+    pod('queue', { ownerReferences: [{ kind: 'StatefulSet' }] }),
+    scratch,
+  );
+  expect(await describePodLosses(client, ['node-1'], new AbortController().signal)).toEqual([
+    expect.stringMatching(/permanently: default\/db\.$/),
+    expect.stringMatching(/volumes: default\/build\.$/),
+  ]);
 });

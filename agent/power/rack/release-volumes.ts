@@ -1,9 +1,9 @@
-import type { KubeClient } from '../../../cluster/index.ts';
+import { dig, digList, type KubeClient } from '../../../cluster/index.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { volumesInUse } from '../../disruption/drain/drain-node.ts';
-import { needsEviction, type Pod, podName } from '../../disruption/drain/pod.ts';
+import { needsEviction, ownersOf, type Pod, podName } from '../../disruption/drain/pod.ts';
 
 /** Allows time for databases to flush to disk. */
 const releaseTimeout: Millis = minutes(30);
@@ -17,10 +17,6 @@ export function releaseVolumes(
   names: readonly string[],
   { kube, after }: { readonly kube: UseKube; readonly after: readonly string[] },
 ): Step {
-  const using = async (client: KubeClient, signal: AbortSignal) =>
-    ((await client.list('v1', 'Pod', undefined, signal)) as readonly Pod[]).filter(
-      (pod) => names.some((name) => needsEviction(pod, name)) && (pod.spec?.volumes ?? []).some(isClaim),
-    );
   return {
     id: 'release-volumes',
     title: 'Delete pods that use volumes',
@@ -28,7 +24,7 @@ export function releaseVolumes(
     timeout: releaseTimeout,
     check: (_past, signal) =>
       kube(async (client) => {
-        const pods = await using(client, signal);
+        const pods = await listPodsWithVolumes(client, names, signal);
         const staying = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
         if (staying.length > 0) return todo(`pods using volumes: ${staying.map(podName).join(', ')}`);
         if (pods.length > 0) return blocked(`waiting for ${pods.map(podName).join(', ')} to terminate`);
@@ -39,11 +35,42 @@ export function releaseVolumes(
       }),
     apply: (_found, signal) =>
       kube(async (client) => {
-        for (const { metadata } of await using(client, signal))
+        for (const { metadata } of await listPodsWithVolumes(client, names, signal))
           await client.delete('v1', 'Pod', metadata.name, metadata.namespace, signal);
       }),
   };
 }
 
-const isClaim = ({ persistentVolumeClaim: claim }: NonNullable<NonNullable<Pod['spec']>['volumes']>[number]) =>
-  claim !== undefined;
+/** Describes what is lost for good when the pods with volumes on these nodes are deleted. Every pod is named. */
+export async function describePodLosses(
+  client: KubeClient,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const pods = await listPodsWithVolumes(client, names, signal);
+  const losses: readonly (readonly [string, readonly Pod[]])[] = [
+    ['have no controller and will be deleted permanently', pods.filter((pod) => ownersOf(pod).length === 0)],
+    [
+      'will lose the data in their ephemeral or emptyDir volumes',
+      pods.filter((pod) => hasVolume(pod, 'ephemeral') || hasVolume(pod, 'emptyDir')),
+    ],
+  ];
+  return losses.flatMap(([what, some]) =>
+    some.length === 0 ? [] : [`Pods that ${what}: ${some.map(podName).join(', ')}.`],
+  );
+}
+
+/** A generic ephemeral volume has a claim of its own and is attached like any other. */
+const listPodsWithVolumes = async (
+  client: KubeClient,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<readonly Pod[]> =>
+  ((await client.list('v1', 'Pod', undefined, signal)) as readonly Pod[]).filter(
+    (pod) =>
+      names.some((name) => needsEviction(pod, name)) &&
+      (hasVolume(pod, 'persistentVolumeClaim') || hasVolume(pod, 'ephemeral')),
+  );
+
+const hasVolume = (pod: Pod, type: string): boolean =>
+  digList(pod, 'spec', 'volumes').some((volume) => dig(volume, type) !== undefined);

@@ -15,6 +15,7 @@ import { backupStep } from '../../etcd/backup/backup-step.ts';
 import { removedMachineFor } from '../../node/returned/removed-machine-for.ts';
 import { isQuiesced } from './is-quiesced.ts';
 import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
+import { describePodLosses } from './release-volumes.ts';
 
 export interface RackPowerOptions extends RackOptions {
   readonly wish: 'on' | 'off';
@@ -62,6 +63,13 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
   );
   return {
     view,
+    async ensureReady() {
+      if (!isKubeReachable || isPrepared) return undefined;
+      const names = machines.map(({ name }) => name);
+      const losses = await cluster.kube((client) => describePodLosses(client, names, options.stop));
+      for (const reason of losses) options.emit({ type: 'plan.doubted', reason });
+      return undefined;
+    },
     async ask() {
       if (wish === 'on') return 'nobody';
       // Without Kubernetes, active writers are unknown and no backup is taken, so the rack name has to be typed.

@@ -15,6 +15,7 @@ import { leaderlessGate, type RestoreInputs, restoreDeps } from './restore-deps.
 import { restorePlan } from './restore-plan.ts';
 import { describeDataLoss } from './source/describe-data-loss.ts';
 import { findRestoreSource } from './source/find-restore-source.ts';
+import { findRunningWorkers, type RunningWorkers } from './workers/find-running-workers.ts';
 
 type Survivors = Pick<RestoreInputs, 'living'> & Pick<ControlPlaneStates, 'dead'>;
 
@@ -31,8 +32,11 @@ export async function proposeRestore(
   const { rackFile, readOnly, emit } = options;
   const { backup, identities } = await findRestoreSource(rack, living);
   const fenced = await fencesOf(rack, dead);
+  const workers = await findRunningWorkers(rack);
   const planNow = () =>
-    restorePlan(restoreDeps(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+    restorePlan(
+      restoreDeps(rack, { living, dead: fenced, workers: workers.running, backup: backup?.path ?? '', identities }),
+    );
   const plan = planNow();
   return {
     ...(await proposeSteps(rack, plan, {
@@ -40,7 +44,7 @@ export async function proposeRestore(
       approval,
       partitions: await etcdPartitions(rack, living),
       losing: { names: [rackFile.spec.name], does: 'discards all changes since the backup in cluster' },
-      done: `etcd was restored on ${living.map(({ name }) => name).join(', ')} to its state at ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}`,
+      done: `etcd was restored on ${living.map(({ name }) => name).join(', ')} to its state at ${backup?.content.knowsUntil ?? backup?.takenAt ?? ''}${staleWorkersNote(workers)}`,
     })),
     async ensureReady() {
       emit({ type: 'plan.doubted', reason: describeDataLoss(backup, ports.clock.now().getTime()) });
@@ -78,12 +82,20 @@ export async function proposeRestOfRestore(
     rack,
     dead.filter(({ name }) => isRemoved(rack, name)),
   );
-  const whole = restorePlan(restoreDeps(rack, { living, dead: fenced, backup: backup?.path ?? '', identities }));
+  const workers = await findRunningWorkers(rack);
+  const whole = restorePlan(
+    restoreDeps(rack, { living, dead: fenced, workers: workers.running, backup: backup?.path ?? '', identities }),
+  );
   const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isBootstrapRequested ? 0 : 1));
   const plan = rest.map((step) => ({ ...step, after: step.after.filter((id) => rest.some((one) => one.id === id)) }));
-  const done = 'etcd is restored, and the controllers are running again';
+  const done = `etcd is restored, and the controllers are running again${staleWorkersNote(workers)}`;
   return { ...(await proposeSteps(rack, plan, { machines: living, approval, done })), next: 'rackwright recover' };
 }
+
+const staleWorkersNote = ({ unreachable }: RunningWorkers): string =>
+  unreachable.length === 0
+    ? ''
+    : `. Reboot the unreachable workers if they are still running, to clear their API caches: ${unreachable.join(', ')}`;
 
 const fencesOf = (rack: OpenRack, dead: readonly MachineSpec[]) =>
   Promise.all(dead.map(async (entry) => ({ entry, fence: await findFence(rack, entry) })));

@@ -15,6 +15,7 @@ import { volumesGate } from './controllers/volumes-gate.ts';
 import { readLeaderState } from './read-leader-state.ts';
 import type { RestoreDeps } from './restore-plan.ts';
 import type { EtcdData } from './wipe-etcd-step.ts';
+import { restartApiClients } from './workers/restart-api-clients.ts';
 
 const quorumRegained = defineFault<{ name: string }>('agent/etcd-majority-back', {
   kind: 'operator',
@@ -27,12 +28,17 @@ const quorumRegained = defineFault<{ name: string }>('agent/etcd-majority-back',
 export interface RestoreInputs {
   readonly living: readonly [MachineSpec, ...MachineSpec[]];
   readonly dead: readonly { readonly entry: MachineSpec; readonly fence: Fence | undefined }[];
+  /** The running workers. */
+  readonly workers?: readonly MachineSpec[];
   readonly backup: string;
   readonly identities: readonly string[];
 }
 
 /** Builds the dependencies of a restore on the surviving control planes. */
-export function restoreDeps(rack: OpenRack, { living, dead, backup, identities }: RestoreInputs): RestoreDeps {
+export function restoreDeps(
+  rack: OpenRack,
+  { living, dead, workers = [], backup, identities }: RestoreInputs,
+): RestoreDeps {
   const { watch, cluster, options, ports } = rack;
   const { talos, etcdCluster, kube } = cluster;
   return {
@@ -49,6 +55,9 @@ export function restoreDeps(rack: OpenRack, { living, dead, backup, identities }
         dead.map(({ entry }) => entry),
       ),
     ],
+    workerRestarts: workers.map((entry) =>
+      restartApiClients(entry, { talos, kube, warn: (reason) => options.emit({ type: 'plan.doubted', reason }) }),
+    ),
     compared: [
       volumesGate(cluster, () =>
         options.rackFile.spec.machines.filter(({ name }) => rack.memory.installOf(name).isConfirmed),

@@ -31,6 +31,7 @@ describe('restorePlan', () => {
       ],
       gates: [],
       compared: [],
+      workerRestarts: [],
       empty: { find: fail, dataOf: fail, wipe: fail },
       restore: { askEtcd: fail, begin: fail },
       etcdCluster: fail,

@@ -26,6 +26,8 @@ export interface RestoreDeps {
   readonly restore: Pick<RestoreEtcd, 'askEtcd' | 'begin'>;
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
+  /** One step per running worker, which clears its API caches. */
+  readonly workerRestarts: Plan;
   /** Evaluated before LINSTOR and Flux resume with the restored state. */
   readonly compared: readonly Gate[];
 }
@@ -35,7 +37,17 @@ export interface RestoreDeps {
  * that came back together would form the old cluster next to the new one. The bootstrap machine is wiped last. The
  * others then join automatically, one at a time.
  */
-export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, kube, compared }: RestoreDeps): Plan {
+export function restorePlan({
+  living,
+  dead,
+  gates,
+  empty,
+  restore,
+  etcdCluster,
+  kube,
+  workerRestarts,
+  compared,
+}: RestoreDeps): Plan {
   const [first, ...others] = living;
   const silent = dead.map(({ silence }) => confirmUnreachable(silence));
   const off = dead.flatMap(({ fence }) => fence?.step(silent.map(({ id }) => id)) ?? []);
@@ -56,6 +68,12 @@ export function restorePlan({ living, dead, gates, empty, restore, etcdCluster, 
     waitForVotingMember(name, { after: [bootstrapped.id], ask: (signal) => etcdCluster(living, signal) }),
   );
   const api = checkApi({ kube, after: [bootstrapped.id, ...joined.map(({ id }) => id)] });
-  const released = { ...resumeControllers(kube, [held.id, api.id]), gates: compared };
-  return [...silent, ...off, ...noted, ...wiped, last, bootstrapped, held, ...joined, api, released];
+  // One worker at a time, so that the replicas of a workload do not restart together.
+  const restarted = workerRestarts.map((step, at) => ({
+    ...step,
+    after: at === 0 ? [held.id, api.id] : workerRestarts.slice(at - 1, at).map(({ id }) => id),
+  }));
+  const lastRestart = restarted.slice(-1).map(({ id }) => id);
+  const released = { ...resumeControllers(kube, [held.id, api.id, ...lastRestart]), gates: compared };
+  return [...silent, ...off, ...noted, ...wiped, last, bootstrapped, held, ...joined, api, ...restarted, released];
 }

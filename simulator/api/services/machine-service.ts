@@ -1,4 +1,5 @@
 import { timestampFromDate } from '@bufbuild/protobuf/wkt';
+import { status } from '@grpc/grpc-js';
 import type { MachineService } from '../../../talos/gen/machine/machine_pb.ts';
 import { applyConfiguration } from '../../config/apply-configuration.ts';
 import { bootstrapEtcd } from '../../etcd/bootstrap-etcd.ts';
@@ -12,7 +13,7 @@ import { logCalls } from '../calls/log-calls.ts';
 import { powerCalls } from '../calls/power-calls.ts';
 import { usageCalls } from '../calls/usage-calls.ts';
 import { requireControlPlane } from '../require-control-plane.ts';
-import type { TalosHandlers } from '../talos-call.ts';
+import { Refusal, type TalosHandlers } from '../talos-call.ts';
 
 /** machine.MachineService: every call that the Rackwright client makes, plus common talosctl diagnostics. */
 export function machineHandlers(node: TalosNode): TalosHandlers<typeof MachineService> {
@@ -55,6 +56,15 @@ export function machineHandlers(node: TalosNode): TalosHandlers<typeof MachineSe
           };
         });
       return { messages: [{ services }] };
+    },
+
+    serviceRestart({ id }) {
+      if (id !== 'kubelet')
+        throw new Refusal(status.UNKNOWN, `service "${id}" doesn't support restart operation via API`);
+      const before = node.services.get(id);
+      node.setService(id, 'Stopping', 'Sending SIGTERM to task kubelet', false);
+      node.setService(id, before?.state ?? 'Preparing', before?.message ?? '', before?.healthy);
+      return { messages: [{ resp: `Service "${id}" restarted` }] };
     },
 
     version() {

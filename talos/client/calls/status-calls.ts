@@ -39,6 +39,8 @@ export interface TalosTime {
 
 export interface StatusCalls {
   services(options?: CallOptions): Promise<readonly TalosService[]>;
+  /** Stops a service and starts it again. Talos allows this only for some, such as the kubelet. */
+  restartService(id: string, options?: CallOptions): Promise<void>;
   version(options?: CallOptions): Promise<TalosVersion>;
   /** Issues a new admin kubeconfig on the machine. */
   kubeconfig(options?: CallOptions): Promise<string>;
@@ -61,6 +63,9 @@ export function statusCalls(channel: GrpcChannel): StatusCalls {
           messages: events?.events.map(({ msg }) => msg) ?? [],
         })),
       );
+    },
+    async restartService(id, options) {
+      await callUnary(channel, machine.serviceRestart, { id }, options);
     },
     async version(options) {
       const { messages } = await callUnary(channel, machine.version, {}, options);

@@ -4,6 +4,8 @@
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Metadata } from "../common/common_pb.ts";
+import { file_common_common } from "../common/common_pb.ts";
 import type { Timestamp } from "@bufbuild/protobuf/wkt";
 import { file_google_protobuf_timestamp } from "@bufbuild/protobuf/wkt";
 import type { Message } from "@bufbuild/protobuf";
@@ -12,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file machine/service.proto.
  */
 export const file_machine_service: GenFile = /*@__PURE__*/
-  fileDesc("ChVtYWNoaW5lL3NlcnZpY2UucHJvdG8SB21hY2hpbmUieAoNU2VydmljZUhlYWx0aBIPCgd1bmtub3duGAEgASgIEg8KB2hlYWx0aHkYAiABKAgSFAoMbGFzdF9tZXNzYWdlGAMgASgJEi8KC2xhc3RfY2hhbmdlGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcGIGcHJvdG8z", [file_google_protobuf_timestamp]);
+  fileDesc("ChVtYWNoaW5lL3NlcnZpY2UucHJvdG8SB21hY2hpbmUieAoNU2VydmljZUhlYWx0aBIPCgd1bmtub3duGAEgASgIEg8KB2hlYWx0aHkYAiABKAgSFAoMbGFzdF9tZXNzYWdlGAMgASgJEi8KC2xhc3RfY2hhbmdlGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCIjChVTZXJ2aWNlUmVzdGFydFJlcXVlc3QSCgoCaWQYASABKAkiQwoWU2VydmljZVJlc3RhcnRSZXNwb25zZRIpCghtZXNzYWdlcxgBIAMoCzIXLm1hY2hpbmUuU2VydmljZVJlc3RhcnQiQgoOU2VydmljZVJlc3RhcnQSIgoIbWV0YWRhdGEYASABKAsyEC5jb21tb24uTWV0YWRhdGESDAoEcmVzcBgCIAEoCWIGcHJvdG8z", [file_common_common, file_google_protobuf_timestamp]);
 
 /**
  * @generated from message machine.ServiceHealth
@@ -47,4 +49,60 @@ export type ServiceHealth = Message<"machine.ServiceHealth"> & {
  */
 export const ServiceHealthSchema: GenMessage<ServiceHealth> = /*@__PURE__*/
   messageDesc(file_machine_service, 0);
+
+/**
+ * @generated from message machine.ServiceRestartRequest
+ */
+export type ServiceRestartRequest = Message<"machine.ServiceRestartRequest"> & {
+  /**
+   * @generated from field: string id = 1;
+   */
+  id: string;
+};
+
+/**
+ * Describes the message machine.ServiceRestartRequest.
+ * Use `create(ServiceRestartRequestSchema)` to create a new message.
+ */
+export const ServiceRestartRequestSchema: GenMessage<ServiceRestartRequest> = /*@__PURE__*/
+  messageDesc(file_machine_service, 1);
+
+/**
+ * @generated from message machine.ServiceRestartResponse
+ */
+export type ServiceRestartResponse = Message<"machine.ServiceRestartResponse"> & {
+  /**
+   * @generated from field: repeated machine.ServiceRestart messages = 1;
+   */
+  messages: ServiceRestart[];
+};
+
+/**
+ * Describes the message machine.ServiceRestartResponse.
+ * Use `create(ServiceRestartResponseSchema)` to create a new message.
+ */
+export const ServiceRestartResponseSchema: GenMessage<ServiceRestartResponse> = /*@__PURE__*/
+  messageDesc(file_machine_service, 2);
+
+/**
+ * @generated from message machine.ServiceRestart
+ */
+export type ServiceRestart = Message<"machine.ServiceRestart"> & {
+  /**
+   * @generated from field: common.Metadata metadata = 1;
+   */
+  metadata?: Metadata | undefined;
+
+  /**
+   * @generated from field: string resp = 2;
+   */
+  resp: string;
+};
+
+/**
+ * Describes the message machine.ServiceRestart.
+ * Use `create(ServiceRestartSchema)` to create a new message.
+ */
+export const ServiceRestartSchema: GenMessage<ServiceRestart> = /*@__PURE__*/
+  messageDesc(file_machine_service, 3);
 

@@ -5,7 +5,7 @@ import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { EtcdCluster, type EtcdMember } from '../../../simulator/etcd/sim-etcd.ts';
 import { seededRandom } from '../../../simulator/seeded-random.ts';
 import { resourceKinds, type TalosClient } from '../../../talos/index.ts';
-import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
+import { talosFailed, talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 
 export interface InMemoryMachine {
   readonly mac: MacAddress;
@@ -108,7 +108,7 @@ export class InMemoryMachines {
       etcdAlarms: async () => [],
       async etcdMembers() {
         own();
-        if (!etcd.hasQuorum) throw new Error('etcdserver: no leader');
+        if (!etcd.hasQuorum) throw talosFailed({ at: address, call: 'EtcdMemberList', reason: 'etcdserver: no leader' });
         return etcd.listed;
       },
       etcdForfeitLeadership: async () => undefined,

@@ -1,8 +1,15 @@
+import { join } from 'node:path';
 import type { EtcdSnapshot } from '../../../../cluster/index.ts';
 import { Fault } from '../../../../core/fault.ts';
 import type { Clock } from '../../../../core/ports.ts';
 import { findBackups, isFutureDated, type StoredBackup } from '../../../etcd/backup/list-backups.ts';
 import { type BackupPorts, verifyBackup } from '../../../etcd/backup/verify-backup.ts';
+
+/**
+ * Where a restore saves the data of the surviving members. It is separate from the backups, so that it is never taken
+ * for the newest backup of a healthy cluster.
+ */
+export const survivorDirectoryIn = (backupDirectory: string): string => join(backupDirectory, 'survivors');
 
 /** A backup that was just verified. */
 export interface VerifiedBackup extends StoredBackup {
@@ -10,7 +17,7 @@ export interface VerifiedBackup extends StoredBackup {
 }
 
 /**
- * Returns the backup with the highest revision, or `undefined` if none is readable. A partitioned member's snapshots
+ * Returns the backup or survivor's snapshot with the highest revision, or `undefined` if none is readable. A partitioned member's snapshots
  * can be behind an earlier backup, however many it provided. Backups are therefore read, newest first, until there is
  * one more distinct revision than there are `members`.
  */
@@ -20,7 +27,11 @@ export async function chooseBackup(
   ports: BackupPorts & { readonly clock: Pick<Clock, 'now'> },
 ): Promise<VerifiedBackup | undefined> {
   const verified: VerifiedBackup[] = [];
-  for (const backup of await findBackups(of, ports)) {
+  const candidates = [
+    ...(await findBackups({ ...of, folder: survivorDirectoryIn(of.folder) }, ports)),
+    ...(await findBackups(of, ports)),
+  ].toSorted((one, other) => other.takenAt.localeCompare(one.takenAt));
+  for (const backup of candidates) {
     const content = await verifyBackup(backup.path, identities, ports).catch((thrown: unknown) => {
       if (thrown instanceof Fault) return undefined;
       throw thrown;

@@ -6,7 +6,7 @@ import { identityMissing } from '../../../../rack/memory/secrets/secrets-faults.
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import type { TalosClient } from '../../../../talos/index.ts';
 import { backupDirectoryIn } from '../../../etcd/backup/backup-deps.ts';
-import { chooseBackup, type VerifiedBackup } from './choose-backup.ts';
+import { chooseBackup, survivorDirectoryIn, type VerifiedBackup } from './choose-backup.ts';
 import { saveSurvivorData } from './save-survivor-data.ts';
 
 const noBackup = defineFault<{ folder: string }>('agent/no-whole-backup', {
@@ -19,7 +19,7 @@ const noBackup = defineFault<{ folder: string }>('agent/no-whole-backup', {
 });
 
 /**
- * Saves the survivors' etcd data as backups, then chooses the backup to restore from. Saving needs no approval and is
+ * Saves the survivors' etcd data, then chooses the backup to restore from. Saving needs no approval and is
  * never skipped before a restore. A dry run saves nothing and may find no backup. Fault `agent/no-whole-backup`.
  */
 export async function findRestoreSource(
@@ -42,7 +42,7 @@ export async function findRestoreSource(
     const path = await cluster
       .talos(entry, async (client) => {
         // A corrupt member may have the highest revision, so save its data where it cannot be chosen as a backup.
-        const into = (await isCorrupt(client, stop)) ? `${folder}/corrupt` : folder;
+        const into = (await isCorrupt(client, stop)) ? `${folder}/corrupt` : survivorDirectoryIn(folder);
         await ports.files.makeDirectory(into, 0o700);
         return saveSurvivorData(
           { machine: entry.name, client },
