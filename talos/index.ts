@@ -7,6 +7,7 @@ export {
   versionOfImage,
   withComponentImages,
 } from './change/component-images.ts';
+export { type ComponentOptions, componentOptionsIn } from './change/component-options.ts';
 export { type CaTrust, type RotatableCa, readCaTrust, withCaTrust } from './change/config-trust.ts';
 export { vipsInConfig } from './change/config-vips.ts';
 export { type DesiredConfig, type KubernetesChange, renderDesiredConfig } from './change/desired-config.ts';

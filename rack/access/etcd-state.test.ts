@@ -21,7 +21,8 @@ const machine = (
     (state === undefined ? [] : [{ id: 'etcd', state, lastMessage: messages.at(-1) ?? '', messages }]) as never,
   dmesg: async function* () {
     const console = join(dirname(fileURLToPath(import.meta.url)), '../../talos/testdata/consoles/etcd-image.txt');
-    yield Buffer.from((await readFile(console, 'utf8')).replaceAll(/^\[ *[\d.]+\] /gm, ''));
+    const [untilPulled = ''] = (await readFile(console, 'utf8')).split('service[etcd](Running)');
+    yield Buffer.from(untilPulled.replaceAll(/^\[ *[\d.]+\] /gm, ''));
   },
   etcdMembers: async () => hostnames.map((hostname) => ({ hostname, isLearner: false })) as never,
   listFiles: async function* () {

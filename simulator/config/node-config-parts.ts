@@ -116,6 +116,7 @@ export function kubernetesOf({ machine, cluster }: Main, others: Others) {
       'kube-scheduler': imageOf('KubeSchedulerConfig', cluster.scheduler),
     },
     proxyImage: proxy?.disabled === true || proxy?.enabled === false ? undefined : proxy?.image,
+    coreDnsImage: imageOf('KubeCoreDNSConfig', cluster.coreDNS) || undefined,
     apiServerCertSans: apiServer?.certExtraSANs ?? cluster.apiServer?.certSANs ?? [],
     cni: hasDocuments ? (hasFlannel ? 'flannel' : 'none') : (cluster.network?.cni?.name ?? 'flannel'),
     schedulesOnControlPlanes: hasDocuments ? taints === undefined : cluster.allowSchedulingOnControlPlanes === true,

@@ -29,6 +29,8 @@ export interface NodeConfig {
   readonly staticPods: Readonly<Record<StaticPodName, string>>;
   /** `undefined` when Talos does not deploy kube-proxy. */
   readonly proxyImage: string | undefined;
+  /** `undefined` for the Talos default. */
+  readonly coreDnsImage: string | undefined;
 }
 
 export type StaticPodName = 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler';
@@ -159,6 +161,7 @@ export function readNodeConfig(
       kubernetesVersion,
       staticPods: kubernetes.staticPods,
       proxyImage: kubernetes.proxyImage,
+      coreDnsImage: kubernetes.coreDnsImage,
     },
   };
 }

@@ -40,6 +40,7 @@ const rebootFields: readonly (FieldSelector & { readonly what: string; readonly 
     what: 'a loaded kernel module is not reloaded',
     unlessNew: true,
   },
+  { document: 'main', paths: ['machine.files'], what: 'files are written at boot' },
   { document: 'main', paths: ['machine.env'], what: 'running services keep their environment' },
   { document: 'EnvironmentConfig', paths: [''], what: 'running services keep their environment' },
   { document: 'SecurityProfileConfig', paths: [''], what: 'workload isolation is set at boot' },
@@ -51,7 +52,19 @@ const rebootFields: readonly (FieldSelector & { readonly what: string; readonly 
   { document: 'VolumeConfig', paths: ['encryption'], what: 'encryption settings apply when the volume is mounted' },
 ];
 
+const kernelArguments: FieldSelector = { document: 'main', paths: ['machine.install.extraKernelArgs'] };
+const vipLink: FieldSelector = { document: 'Layer2VIPConfig', paths: ['link'] };
+
 export function changeEffectOf(change: ConfigChange): ChangeEffect {
+  // Removing an argument is allowed, so that it can be moved to the schematic.
+  if (touchesFields(change, kernelArguments) && change.path.includes('[') && change.after !== undefined)
+    return {
+      takes: 'install',
+      because: 'only the installer reads these kernel arguments; set them in the Talos schematic instead',
+    };
+  // The VIP follows the node's address to another link, such as a new VLAN or bond.
+  if (touchesFields(change, vipLink) && change.before !== undefined && change.after !== undefined)
+    return { takes: 'apply' };
   const immutable = managedSettingOf(change) ?? immutableFields.find((fields) => touchesFields(change, fields))?.what;
   if (immutable !== undefined) return { takes: 'install', because: `${immutable} cannot be changed after install` };
   const needsReboot = rebootFields.find(

@@ -3,11 +3,14 @@ import { type ConfigDocument, isAbsent, join, textOf } from '../document/config-
 import { documentShape, fieldsOf } from '../document/config-fields.ts';
 import type { Shape } from '../document/field-shape.ts';
 import type { TalosContract } from '../document/talos-contract.ts';
+import { canonicalText, isZeroValue } from './effective-value.ts';
 import { isSecretField, mayCarrySecret } from './secret-fields.ts';
 
 /** One value of a config. */
 export interface ConfigValue {
   readonly text: string;
+  /** What the value means to Talos, for comparisons. `undefined` if it means the same as no value. */
+  readonly effective: string | undefined;
   /** Must not be shown: it is a secret, may contain one, or is an unknown field. */
   readonly isSecret: boolean;
 }
@@ -15,20 +18,33 @@ export interface ConfigValue {
 /** Flattens a document into values by path, classifying secrets by the schema of this Talos minor. */
 export function configValues({ kind, root }: ConfigDocument, minor: TalosContract): ReadonlyMap<string, ConfigValue> {
   const values = new Map<string, ConfigValue>();
-  const walk = (node: Node | null, shape: Shape | undefined, path: string, isSecret: boolean): void => {
+  const walk = (
+    node: Node | null,
+    shape: Shape | undefined,
+    path: string,
+    isSecret: boolean,
+    isField = false,
+  ): void => {
     if (isAbsent(node)) return;
     if (isMap(node) && node.items.length > 0) {
       for (const { key, value } of node.items as Pair<Node, Node | null>[]) {
         const name = textOf(key);
         const hidden = isSecret || (shape?.kind === 'mapping' && isSecretField(shape.type, name));
-        walk(value, below(shape, name, minor), join(path, name), hidden);
+        walk(value, below(shape, name, minor), join(path, name), hidden, shape?.kind === 'mapping');
       }
     } else if (isSeq(node) && node.items.length > 0) {
       const item = shape?.kind === 'list' ? shape.item : shape;
       for (const [index, one] of (node.items as Node[]).entries()) walk(one, item, `${path}[${index}]`, isSecret);
     } else {
       const written = isMap(node) ? '{}' : isSeq(node) ? '[]' : textOf(node);
-      values.set(path, { text: written, isSecret: isSecret || shape === undefined || mayCarrySecret(written) });
+      const canonical = canonicalText(node, shape);
+      // An entry of a table or list counts even if its value is zero.
+      const effective = isField && isZeroValue(canonical, shape) ? undefined : canonical;
+      values.set(path, {
+        text: written,
+        effective,
+        isSecret: isSecret || shape === undefined || mayCarrySecret(written),
+      });
     }
   };
   const shape = documentShape(minor, kind);

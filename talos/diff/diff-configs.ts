@@ -19,7 +19,7 @@ export interface ConfigChange {
 }
 
 /**
- * Diffs two configs document by document, in the order of the first. Secrets and all values of unknown kinds are shown
+ * Diffs the effective values of two configs, document by document, in the order of the first. Secrets and all values of unknown kinds are shown
  * as HMAC fingerprints with a per-call key, so equal values match within one diff but cannot be guessed. Throws
  * `talos/config-unreadable`.
  */
@@ -37,7 +37,8 @@ export function diffConfigs(
     const paths = new Set([...(left?.values.keys() ?? []), ...(right?.values.keys() ?? [])]);
     return [...paths].flatMap((path): ConfigChange[] => {
       const [one, other] = [left?.values.get(path), right?.values.get(path)];
-      if (one?.text === other?.text) return [];
+      if (one?.effective === other?.effective || isFilledIn(path, left, right) || isFilledIn(path, right, left))
+        return [];
       return [
         {
           document: (left ?? right)?.title ?? '',
@@ -50,8 +51,18 @@ export function diffConfigs(
   });
 }
 
+/** Whether a section is empty in one document and has keys in the other. The keys are then compared instead. */
+const isFilledIn = (path: string, empty: Document | undefined, filled: Document | undefined): boolean =>
+  empty?.values.get(path)?.text === '{}' &&
+  [...(filled?.values.keys() ?? [])].some((one) => one.startsWith(`${path}.`));
+
+interface Document {
+  readonly title: string;
+  readonly values: ReadonlyMap<string, ConfigValue>;
+}
+
 /** Keyed by document identity. */
-type Documents = ReadonlyMap<string, { readonly title: string; readonly values: ReadonlyMap<string, ConfigValue> }>;
+type Documents = ReadonlyMap<string, Document>;
 
 /** Flattens every document of a config. Throws `talos/config-unreadable`. */
 export function readValues(text: string, minor: TalosContract): Documents {

@@ -17,10 +17,13 @@ import { noSecrets } from '../../../rack/memory/secrets/secrets-faults.ts';
 import { type TalosClient, TalosPool, type TalosSecrets } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { type MachineDifferences, requiredAction } from './difference.ts';
+import { readManifestDrift } from './manifest-drift.ts';
 import { dryRunConfig, readConfig } from './read-config.ts';
 
 /** Timeout for reading one machine's state. */
 const readTimeout: Millis = seconds(10);
+/** Comparing the manifests takes two requests per object. */
+const manifestsTimeout: Millis = seconds(60);
 
 interface Ports {
   readonly files: Files;
@@ -51,7 +54,7 @@ export async function checkDrift(
   const find = machineFinder({ spec, rack: () => rack, look });
   const memory = rackMemory(journal);
   try {
-    return await queryEach(
+    const compared = await queryEach(
       spec.machines,
       async (entry) => {
         const running = await readOne(entry, { memory, find, withClient }, ports.clock);
@@ -59,6 +62,7 @@ export async function checkDrift(
       },
       onProgress,
     );
+    return await withManifestDrift(compared, { spec, bundle, withClient }, ports);
   } finally {
     look.close();
     pool.close();
@@ -114,6 +118,34 @@ async function compareOne(
     return withClient(answer.observation.address, ask);
   });
   return 'code' in asked ? unknown(asked.message) : { name, takes: requiredAction(asked), differences: asked };
+}
+
+/** Adds the drift of the bootstrap manifests to the first control plane that has no other drift. */
+async function withManifestDrift(
+  compared: readonly MachineDifferences[],
+  { spec, bundle, withClient }: { spec: RackSpec; bundle: TalosSecrets; withClient: WithClient },
+  ports: Ports,
+): Promise<readonly MachineDifferences[]> {
+  const at = spec.machines.findIndex(
+    ({ role }, index) => role === 'controlplane' && compared[index]?.takes === 'nothing',
+  );
+  const entry = spec.machines[at];
+  if (entry === undefined) return compared;
+  const { name } = entry;
+  const found = await withTimeout(manifestsTimeout, ports.clock, (signal) =>
+    readManifestDrift(
+      entry,
+      { spec, secrets: bundle, talos: ({ address }, use) => withClient(address, use) },
+      ports,
+      signal,
+    ),
+  );
+  return compared.with(
+    at,
+    'code' in found
+      ? { name, takes: 'unknown', differences: [], problem: `cannot compare the bootstrap manifests: ${found.message}` }
+      : { name, takes: requiredAction(found), differences: found },
+  );
 }
 
 /** Runs `work` with a timeout, and returns its result or its fault. */

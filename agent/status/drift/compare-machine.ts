@@ -46,7 +46,12 @@ export function compareMachine(
 ): Comparison {
   const request = { spec, machine: entry, secrets, ...resolveLinks(entry, observation) };
   const { config, changes, kubernetes } = renderDesiredConfig(running, request, random);
-  const now = digestConfig(running, { minor: contractOf(spec.talos.version), key: secrets.clusterSecret });
+  const digestOptions = { minor: contractOf(spec.talos.version), key: secrets.clusterSecret };
+  // Older journal records digest the literal text, and newer ones the effective value.
+  const digests =
+    changes.length === 0
+      ? []
+      : [false, true].map((isLiteral) => digestConfig(running, { ...digestOptions, isLiteral }));
   return {
     config,
     differences: [
@@ -68,7 +73,12 @@ export function compareMachine(
           ...(before === undefined ? {} : { runs: before }),
           ...(after === undefined ? {} : { wanted: after }),
           ...changeEffectOf(change),
-          changedBy: sent === undefined ? 'unknown' : isChangedElsewhere(change, now, sent) ? 'somebody' : 'rack-file',
+          changedBy:
+            sent === undefined
+              ? 'unknown'
+              : digests.every((now) => isChangedElsewhere(change, now, sent))
+                ? 'somebody'
+                : 'rack-file',
         };
       }),
     ],

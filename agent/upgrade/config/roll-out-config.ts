@@ -22,6 +22,7 @@ import { configPlan, configRolloutOrder, needsReboot } from './config-plan.ts';
 import { configTargets } from './config-targets.ts';
 import { type ConfigState, configDifferences, inspectConfig } from './inspect-config.ts';
 import { irreversibleEffects } from './irreversible-effects.ts';
+import { manifestSteps } from './manifest-steps.ts';
 import { appliedPaths, recordApplied } from './record-applied.ts';
 import { validateChanges } from './validate-changes.ts';
 
@@ -55,11 +56,14 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
       const targets = await configTargets(rack, asked, looks);
       const isAllMachines = only.length === 0 && rack.orders.standing().locked.size === 0;
       const remember = recordApplied(rack, appliedPaths(machines, { isAllMachines }));
-      const steps = configPlan(targets, deps, options);
+      const applied = configPlan(targets, deps, options);
+      const sync = await manifestSteps(rack, asked, targets);
+      const first = applied.length === 0 && sync.length > 0 ? [deps.claim.step] : applied;
+      const steps = [...first, ...sync.map((step) => ({ ...step, after: first.slice(-1).map(({ id }) => id) }))];
       const plan = [...steps, { ...remember, after: steps.slice(-1).map(({ id }) => id) }];
       // Nothing to change, so there is no prompt; only record that the machines match the rack file.
-      if (targets.length === 0 && !options.readOnly) await rack.execute([remember]);
-      const view = await viewConfigPlan(rack, { asked, looks, plan: targets.length === 0 ? [] : plan });
+      if (steps.length === 0 && !options.readOnly) await rack.execute([remember]);
+      const view = await viewConfigPlan(rack, { asked, looks, plan: steps.length === 0 ? [] : plan });
       return {
         view: await viewGates(rack, plan, view),
         ensureReady: async () => {
@@ -80,7 +84,10 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
         ask: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
-        done: `machine config applied to ${targets.map(({ entry }) => entry.name).join(', ')}`,
+        done:
+          targets.length === 0
+            ? 'the bootstrap manifests match the machine config'
+            : `machine config applied to ${targets.map(({ entry }) => entry.name).join(', ')}`,
       };
     },
   });

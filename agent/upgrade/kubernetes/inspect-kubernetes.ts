@@ -10,6 +10,7 @@ import type { KubernetesDeps } from './kubernetes-deps.ts';
 /** A machine's Kubernetes images, compared with the rack file. */
 export interface KubernetesState {
   readonly observation: TalosObservation;
+  readonly config: string;
   /** The images in its machine config. */
   readonly has: ComponentImages;
   /** The target images of the components that do not run them yet. */
@@ -46,7 +47,7 @@ export async function inspectKubernetes(
     if (has[part] !== image || isOpen(componentStepId(part, entry.name)) || (await isOld().catch(isUnreachable)))
       wanted[part] = image;
   }
-  return { observation, has, wanted };
+  return { observation, config, has, wanted };
 }
 
 /** Treats an unreachable component as not upgraded, since it may still be starting. Rethrows other errors. */

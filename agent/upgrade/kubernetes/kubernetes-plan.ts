@@ -37,7 +37,10 @@ export function kubernetesPlan(
   targets: readonly KubernetesTarget[],
   deps: KubernetesDeps,
   policy: KubernetesPolicy,
-  { hasOutdatedManifests = false }: { readonly hasOutdatedManifests?: boolean } = {},
+  {
+    hasOutdatedManifests = false,
+    componentGates = [],
+  }: { readonly hasOutdatedManifests?: boolean; readonly componentGates?: readonly Gate[] } = {},
 ): Plan {
   const [manifestSource] = deps.controlPlanes;
   if (manifestSource === undefined || (targets.length === 0 && !hasOutdatedManifests)) return [];
@@ -48,10 +51,10 @@ export function kubernetesPlan(
   const canary = targets.find(isCanary) ?? targets.find(({ entry }) => entry.role === 'worker');
   const steps = [
     ...controlPlaneComponents.flatMap((part) =>
-      stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), deps, policy),
+      stepsOf(part, withFirst(controlPlanes.find(isCanary), controlPlanes), deps, policy, componentGates),
     ),
     syncManifests('kube-proxy', manifestSource, deps.cluster, [deps.claim.gate]),
-    ...stepsOf('kubelet', withFirst(canary, targets), deps, policy),
+    ...stepsOf('kubelet', withFirst(canary, targets), deps, policy, componentGates),
     syncManifests('rest', manifestSource, deps.cluster, [deps.claim.gate]),
   ];
   const begin = pulls.length === 0 ? [claim] : pulls;
@@ -68,6 +71,7 @@ function stepsOf(
   targets: readonly KubernetesTarget[],
   deps: KubernetesDeps,
   policy: KubernetesPolicy,
+  componentGates: readonly Gate[],
 ): readonly Step[] {
   // A machine whose component did not come up goes first, because the gates of all others wait for it.
   const unfinished = targets.find(({ entry }) => deps.isOpen(componentStepId(part, entry.name)));
@@ -75,7 +79,10 @@ function stepsOf(
     image === undefined ? [] : [{ entry, image }],
   );
   return outdated.flatMap(({ entry, image }, at) => {
-    const upgrade = upgradeComponent({ entry, part, image }, deps, gatesOf({ entry, part, image }, deps, policy));
+    const upgrade = upgradeComponent({ entry, part, image }, deps, [
+      ...gatesOf({ entry, part, image }, deps, policy),
+      ...componentGates,
+    ]);
     const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${upgrade.id}` });
     const window = windowSteps(
       entry,

@@ -14,6 +14,7 @@ import { outcomeOf } from '../../../rack/run/run-outcome.ts';
 import { viewGates } from '../../../rack/run/view-gates.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import type { ComponentImages } from '../../../talos/index.ts';
+import { inspectManifests, type ManifestState } from '../../status/drift/inspect-manifests.ts';
 import { configDeps } from '../config/config-deps.ts';
 import { recordApplied } from '../config/record-applied.ts';
 import type { ConfigRolloutOptions } from '../config/roll-out-config.ts';
@@ -24,10 +25,11 @@ import type { KubernetesPolicy } from '../upgrade-policy.ts';
 import { deprecatedFault, removedApisInUse } from './deprecated-apis-gate.ts';
 import { ensureSupported } from './ensure-supported.ts';
 import { inspectKubernetes, type KubernetesState } from './inspect-kubernetes.ts';
-import { inspectManifests, type ManifestState } from './inspect-manifests.ts';
 import { releaseOf } from './kubernetes-component.ts';
 import type { KubernetesDeps } from './kubernetes-deps.ts';
 import { kubernetesPlan } from './kubernetes-plan.ts';
+import { manifestWarnings } from './manifest-warnings.ts';
+import { removedFlagsGate } from './removed-flags-gate.ts';
 import { readVersions } from './skew-gate.ts';
 import { ensureKubernetesPath, ensureSkew, type RunningVersions } from './version-skew.ts';
 
@@ -42,8 +44,8 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
     async steps(rack) {
       const { spec } = options.rackFile;
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
-      // All steps are idempotent, so `--retry` applies to none.
-      return [];
+      // All steps are idempotent, so `--retry` applies to none. The gate is listed for `--override`.
+      return [{ ...rack.claim.step, gates: [removedFlagsGate([])] }];
     },
     async propose(rack) {
       const { only, approval, answerTimeout: timeout, rackFile } = options;
@@ -66,9 +68,13 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       // If nothing has to change, there is no prompt; only record that the machines match the rack file.
       const isAll = isAllMachines && rack.orders.standing().locked.size === 0;
       if (targets.length === 0 && isAll && !options.readOnly) await rack.execute([remember]);
-      const { behind = [], left = [] } = seen.manifests ?? {};
+      const { behind = [] } = seen.manifests ?? {};
+      for (const reason of manifestWarnings(seen.manifests)) options.emit({ type: 'plan.doubted', reason });
       const hasOutdatedManifests = behind.length > 0 && isAllMachines;
-      const steps = kubernetesPlan(targets, deps, options, { hasOutdatedManifests });
+      const flagsGate = removedFlagsGate(
+        targets.map(({ entry: { name }, images }) => ({ name, images, config: seen.looks.get(name)?.config ?? '' })),
+      );
+      const steps = kubernetesPlan(targets, deps, options, { hasOutdatedManifests, componentGates: [flagsGate] });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
       const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
@@ -76,16 +82,13 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
         view: await viewGates(rack, plan, view),
         ensureReady: async () => {
           const { versions = { apiServers: [], kubelets: [] } } = seen;
-          if (left.length > 0)
-            options.emit({
-              type: 'plan.doubted',
-              reason: `Skipping objects that Talos no longer manages: ${left.join(', ')}.`,
-            });
           ensureKubernetesPath(versions.apiServers, version);
           for (const { name } of isAllMachines ? controlPlanes.slice(0, 1) : asked)
             ensureSkew({ part: isAllMachines ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
           for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
             ensureSupported(name, observation.version, version);
+          const flags = await flagsGate.check(undefined, options.stop);
+          if (flags.kind === 'stop' && options.gateOverrides?.has(flagsGate.id) !== true) throw flags.fault;
           const uses = await removedApisInUse(version, controlPlanes, deps.cluster, options.stop);
           if (uses.length > 0 && options.deprecatedBecause === undefined) throw deprecatedFault(version, uses);
           return undefined;

@@ -108,7 +108,8 @@ export class InMemoryMachines {
       etcdAlarms: async () => [],
       async etcdMembers() {
         own();
-        if (!etcd.hasQuorum) throw talosFailed({ at: address, call: 'EtcdMemberList', reason: 'etcdserver: no leader' });
+        if (!etcd.hasQuorum)
+          throw talosFailed({ at: address, call: 'EtcdMemberList', reason: 'etcdserver: no leader' });
         return etcd.listed;
       },
       etcdForfeitLeadership: async () => undefined,

@@ -50,6 +50,27 @@ describe('rackwright upgrade --only config', () => {
       expectExit(await testRack.up(), 0);
     }));
 
+  it.concurrent('syncs changed and deleted bootstrap objects, and blocks Kubernetes on a removed flag', () =>
+    at(223, 0, async (testRack) => {
+      const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
+      const dns = async () => JSON.stringify(await kube.get('apps/v1', 'Deployment', 'coredns', 'kube-system'));
+      const machine = { kubelet: { extraArgs: { 'pod-infra-container-image': 'pause' } } };
+      await patches(testRack, { controlplane: [{ inline: { machine, cluster: { coreDNS: { image: 'dns:new' } } } }] });
+      expectExit(await testRack.run([...upgrade, '--yes']), 0);
+      expect([await dns(), await diff(testRack)]).toEqual([expect.stringContaining('dns:new'), 0]);
+
+      await kube.delete('apps/v1', 'Deployment', 'coredns', 'kube-system');
+      expect(await diff(testRack)).toBe(2);
+      expectExit(await testRack.run([...upgrade, '--yes']), 0);
+      expect(await dns()).toContain('dns:new');
+      await kube.close();
+
+      await testRack.changeFile((text) => text.replace('v1.34.1', 'v1.35.0'));
+      const refused = await testRack.run(['upgrade', 'rack.yaml', '--only', 'kubernetes', '--yes']);
+      expectExit(refused, 3, 'agent/removed-flags');
+      expect(refused.events).not.toContainEqual(expect.objectContaining({ type: 'plan.approved' }));
+    }));
+
   it.concurrent('loses no machine to a network change, and overwrites no manual edit', () =>
     at(217, 1, async (testRack) => {
       const cut = { apiVersion: 'v1alpha1', kind: 'LinkConfig', name: 'enp65s0f0', up: false };
