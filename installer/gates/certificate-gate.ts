@@ -21,7 +21,7 @@ const fingerprintChanged = defineFault<{ name: string; shown: string | undefined
  */
 export const certificateGate = (name: string, { certificates }: PlannedFacts): Gate<TalosObservation> => ({
   id: 'certificate',
-  title: 'the machine presents the certificate shown in this plan',
+  title: 'The machine presents the certificate shown in this plan',
   check: async ({ fingerprint: now = 'none' }) => {
     const shown = certificates.get(name);
     return now === shown ? pass : stop(fingerprintChanged({ name, shown, now }));

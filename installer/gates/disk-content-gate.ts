@@ -24,7 +24,7 @@ const contentChanged = defineFault<{ name: string; disk: string; shown: string; 
  */
 export const diskContentGate = ({ name, disk }: MachineSpec, { contents }: PlannedFacts): Gate<TalosObservation> => ({
   id: 'disk-content',
-  title: 'the disk contains what this plan shows',
+  title: 'The disk contains what this plan shows',
   check: async ({ disks }) => {
     const choice = resolveDisk(disk, disks);
     const shown = contents.get(name);

@@ -20,7 +20,7 @@ const localClockWrong = defineFault<{ says: string; hint: string }>('installer/o
  */
 export const localClockGate = (spec: RackSpec, ports: LocalClockProbe, { checks, overrides }: PlannedFacts): Gate => ({
   id: localClockCheck.id,
-  title: localClockCheck.title,
+  title: "This computer's clock is correct",
   async check(_found, signal) {
     const probes = { ownClock: await probeLocalClock(spec, ports, signal) };
     const { status, says, hint = '' } = localClockCheck.judge({ spec, rack: { machines: new Map() }, probes });

@@ -18,7 +18,7 @@ export const preflightGate = (
   const allowed = overrides.filter(({ check }) => planned.size === 0 || planned.get(check)?.status === 'fail');
   return {
     id: 'checks',
-    title: "the machine's preflight checks pass",
+    title: "The machine's preflight checks pass",
     async check(_found, signal) {
       const { spec } = options.rackFile;
       const rack = watch.rack();

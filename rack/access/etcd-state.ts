@@ -38,8 +38,7 @@ export async function readEtcdState(
       const isTold = await isBootstrapRequested(client, { signal });
       return { kind: 'waiting', isTold, ...(says === undefined ? {} : { says }) };
     }
-    const reason =
-      data === 'some' ? 'to restart with its existing data' : `and its data directory cannot be read: ${data.why}`;
+    const reason = data === 'some' ? 'and has a data directory' : `and its data directory cannot be read: ${data.why}`;
     return { kind: 'unclear', reason: `etcd is Preparing ${reason}` };
   }
   if (etcd.state !== 'Running')

@@ -36,6 +36,11 @@ describe('plain output', () => {
     expect(lines.map((line) => line.split(' ')[0])).toEqual(['done', 'seen', 'wait']);
   });
 
+  it('has a drain that found nothing to evict', async () => {
+    const drained: Event = { type: 'step.done', step: 'drain/cp-1', title: 'Drain cp-1', alreadyDone: true };
+    expect(await linesOf([drained])).toEqual(['done Drain cp-1 (no change needed)']);
+  });
+
   it('has machine stages in a command that only watches machines', async () => {
     expect(await linesOf([seen], { command: 'serve rack.yaml' })).toEqual(['seen cp-1 at 10.0.0.11: running']);
   });

@@ -100,7 +100,7 @@ describe('renderPlain', () => {
     expect(linesOf([asked])).toEqual([]);
   });
 
-  it('prints the duration of a step, or that it was already done', () => {
+  it('prints the duration of a step, or that it needed no change', () => {
     const done: Event = { type: 'step.done', step: 'bootstrap', title: 'Bootstrap etcd', alreadyDone: false };
     const lines = linesOf([
       { type: 'step.started', step: 'bootstrap', title: 'Bootstrap etcd' },
@@ -109,7 +109,7 @@ describe('renderPlain', () => {
     ]);
     expect(lines.slice(1)).toEqual([
       '2026-09-11T10:00:01Z done     Bootstrap etcd (1s)',
-      '2026-09-11T10:00:02Z done     Bootstrap etcd (already done)',
+      '2026-09-11T10:00:02Z done     Bootstrap etcd (no change needed)',
     ]);
   });
 

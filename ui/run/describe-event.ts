@@ -139,7 +139,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       const span = renderDuration(spanBetween(stepIn(before, event.step)?.since, event.at));
       return {
         word: 'done',
-        lines: [`${stepName(event)} (${event.alreadyDone ? 'already done' : span})`],
+        lines: [`${stepName(event)} (${event.alreadyDone ? 'no change needed' : span})`],
         tone: 'good',
       };
     }

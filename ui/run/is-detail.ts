@@ -7,7 +7,8 @@ const watchesMachines = /^(serve|agent|discover|wizard)\b/;
 
 /** Whether an event is shown only with `--verbose`: it reports neither a change, nor a wait, nor a problem. */
 export function isDetail(event: StampedEvent, { command }: Pick<RunView, 'command'>): boolean {
-  if (event.type === 'step.done') return event.alreadyDone;
+  // A reboot after a cordon must not look as if the drain had been skipped.
+  if (event.type === 'step.done') return event.alreadyDone && !event.step.startsWith('drain/');
   const isBootProgress =
     event.type === 'machine.observed' ||
     (event.type === 'file.served' && event.complete) ||
