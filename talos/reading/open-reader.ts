@@ -6,8 +6,8 @@ import { listPresent } from '../client/resources/typed-resources.ts';
 import { connectTalos, type TalosClient } from '../client/talos-client.ts';
 import type { TalosPool } from '../client/talos-pool.ts';
 import { hostAndPort, type TalosTarget } from '../wire/open-channel.ts';
-import { probeCertificate } from '../wire/probe-certificate.ts';
-import { probeTalosMode } from '../wire/probe-talos-mode.ts';
+import { describeCertificate, probeCertificate } from '../wire/probe-certificate.ts';
+import { probeTalos } from '../wire/probe-talos-mode.ts';
 import { ResponseBudget } from '../wire/response-budget.ts';
 import { talosConfiguredByOthers, talosUnreachable } from '../wire/talos-faults.ts';
 import { readMachine } from './read-machine.ts';
@@ -45,10 +45,11 @@ export async function openTalosReader(
   const { keys, ...where } = target;
   const connect = pool?.connect ?? connectTalos;
   const member = isLikelyConfigured && keys !== undefined ? await ifAccepted(connect(target), options) : undefined;
-  const mode = member === undefined ? await probeTalosMode(where, options) : 'configured';
+  const probed = member === undefined ? await probeTalos(where, options) : ({ mode: 'configured' } as const);
+  const { mode } = probed;
   if (mode === 'configured' && keys === undefined) throw talosConfiguredByOthers({ at: hostAndPort(where) });
   // A machine in maintenance mode cannot be authenticated, but pinning ties all reads to the certificate it presented.
-  const presented = mode === 'maintenance' ? await probeCertificate(where, options) : undefined;
+  const presented = probed.mode === 'maintenance' ? describeCertificate(probed.certificate) : undefined;
   const client =
     member ??
     connect({

@@ -20,9 +20,14 @@ export const probeCertificate = (
       socket.once('secureConnect', () => {
         const leaf = socket.getPeerX509Certificate();
         if (leaf === undefined) fail('it presented no certificate');
-        else learn({ fingerprint: fingerprintOf(leaf), pem: leaf.toString() });
+        else learn(describeCertificate(leaf));
       }),
   });
+
+export const describeCertificate = (leaf: X509Certificate): PresentedCertificate => ({
+  fingerprint: fingerprintOf(leaf),
+  pem: leaf.toString(),
+});
 
 const fingerprintOf = (certificate: X509Certificate): string =>
   createHash('sha256')
