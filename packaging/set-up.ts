@@ -38,9 +38,12 @@ export async function setUp({ prefix, build }: SetUp): Promise<string> {
   return command;
 }
 
+/** V8's default young generation costs 90 MiB more on a large rack, and is no faster. */
+export const nodeFlags: readonly string[] = ['--max-semi-space-size=16'];
+
 /** Uses `exec`, so that Node keeps the pid that the service manager started and passed its sockets to. */
 const launcher = (home: string) => `#!/bin/sh
-exec ${quote(join(home, 'node'))} ${quote(join(home, 'lib', 'rackwright.js'))} "$@"
+exec ${quote(join(home, 'node'))} ${nodeFlags.join(' ')} ${quote(join(home, 'lib', 'rackwright.js'))} "$@"
 `;
 
 const quote = (path: string) => `'${path.replaceAll("'", `'\\''`)}'`;

@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { faultFrom, viewOf } from '../../core/fault.ts';
 import type { Clock, Files, LargeFiles, Random } from '../../core/ports.ts';
+import type { OnProgress } from '../../core/progress.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
@@ -9,7 +10,7 @@ import { clusterAccess } from '../../rack/access/cluster-access.ts';
 import { caNames, trustingBoth } from '../../rack/memory/secrets/ca-rotation.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
-import { createAdminKubeconfig } from '../../talos/index.ts';
+import { createAdminKubeconfig, TalosPool } from '../../talos/index.ts';
 import { type ClusterFacts, responseOf } from './cluster-facts.ts';
 import { evaluateStatus } from './evaluate-status.ts';
 import { type CommandPaths, nextCommands } from './next-commands.ts';
@@ -44,6 +45,7 @@ export async function checkStatus(
     readonly clock: Clock;
     readonly random: Random;
   },
+  onProgress?: OnProgress,
 ): Promise<readonly StatusLine[]> {
   const opened = await secrets.read();
   if (opened === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
@@ -54,15 +56,17 @@ export async function checkStatus(
     { cluster: spec.name, endpoint, hours: 1 },
     ports,
   );
+  // Only control planes are queried more than once.
+  const pool = new TalosPool(16);
   // Use a temporary kubeconfig issued from the secrets: the one next to the rack file may be missing or expired.
-  const cluster = clusterAccess({ spec, secrets, accessFiles, files: { readText: async () => kubeconfig } });
+  const cluster = clusterAccess({ spec, secrets, accessFiles, files: { readText: async () => kubeconfig }, pool });
   const memory = await readJournalFacts(journalPath, spec, ports);
   const [answers, keys, backups, workingPid] = await Promise.all([
-    readClusterFacts({ spec, cluster, removed: responseOf(memory)?.removed }, ports.clock),
+    readClusterFacts({ spec, cluster, removed: responseOf(memory)?.removed, onProgress }, ports.clock),
     readCertificates({ secrets, accessFiles, warnDays }, ports),
     readBackupFacts({ spec, stateDirectory: dirname(journalPath) }, ports),
     writerOf(),
-  ]);
+  ]).finally(() => pool.close());
   const working = workingPid === undefined ? {} : { workingPid };
   return evaluateStatus(
     {

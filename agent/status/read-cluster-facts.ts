@@ -13,6 +13,7 @@ import {
   readStorage,
 } from '../../cluster/index.ts';
 import type { Clock } from '../../core/ports.ts';
+import { allWithProgress, type OnProgress } from '../../core/progress.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
@@ -28,6 +29,7 @@ interface FactSources {
   readonly spec: RackSpec;
   readonly cluster: Pick<ClusterAccess, 'talos' | 'kube'>;
   readonly removed?: readonly { readonly name: string }[] | undefined;
+  readonly onProgress?: OnProgress | undefined;
 }
 
 /** A lock that was not renewed for this long was left by a killed run. The margin covers the other computer's clock. */
@@ -35,13 +37,13 @@ const staleLockAge: Millis = minutes(5);
 
 /** Queries the machines and Kubernetes in parallel. A query that fails is repeated once, and delays nothing else. */
 export async function readClusterFacts(
-  { spec, cluster, removed = [] }: FactSources,
+  { spec, cluster, removed = [], onProgress }: FactSources,
   clock: Pick<Clock, 'sleep' | 'now'>,
 ): Promise<Pick<ClusterFacts, 'machines' | 'kubernetes' | 'storage'>> {
   // The control plane has its own queue, so that its queries do not wait behind those of the workers.
   const queues = { controlplane: createObserver(clock), worker: createObserver(clock) };
   const [machines, kubernetes, volumes] = await Promise.all([
-    Promise.all(
+    allWithProgress(
       spec.machines.map((entry) =>
         readMachineFacts(
           entry,
@@ -49,6 +51,7 @@ export async function readClusterFacts(
           { talos: cluster.talos, observe: queues[entry.role], clock },
         ),
       ),
+      onProgress,
     ),
     queues.controlplane((signal) => cluster.kube((client) => readKubernetes(client, spec, clock.now(), signal))),
     queues.controlplane(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),

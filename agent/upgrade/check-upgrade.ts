@@ -56,7 +56,7 @@ export async function checkUpgrade(
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
   const pool = new TalosPool();
-  const look = readTalos(secrets, { pool });
+  const look = readTalos(secrets, { pool, known: facts });
   const find = machineFinder({ spec, rack: () => rack, look });
   const cache = new ReadCache(ports.clock);
   const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files), pool }));

@@ -2,6 +2,7 @@ import { defineFault } from '../../core/fault.ts';
 import { defineStep, done, type Step, todo } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
+import { queryEach } from '../../rack/machines/query-each.ts';
 import type { RecordConfig } from '../../rack/memory/config-recorder.ts';
 import { fixKnownConfigIssues, resourceKinds, type TalosClient } from '../../talos/index.ts';
 
@@ -40,12 +41,10 @@ export function fixKnownIssues({ spec, after, talos, recordConfig, tell }: FixKn
     after,
     timeout: minutes(10),
     async check(_past, signal) {
-      const inspected = await Promise.all(
-        spec.machines.map(async (entry) => ({
-          entry,
-          mended: (await talos(entry, (client) => inspect(client, entry, signal))).mended,
-        })),
-      );
+      const inspected = await queryEach(spec.machines, async (entry) => ({
+        entry,
+        mended: (await talos(entry, (client) => inspect(client, entry, signal))).mended,
+      }));
       const wrong = inspected.filter(({ mended }) => mended.length > 0);
       if (wrong.length === 0) return done;
       const reason = wrong.map(({ entry, mended }) => `${entry.name}: ${mended.join(', ')}`).join('; ');

@@ -178,7 +178,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     spec,
     clock,
     emit,
-    read: refusingVip(readTalos(secrets, { pool }), spec),
+    read: refusingVip(readTalos(secrets, { pool, known: inventory.facts }), spec),
     remember: (machine) => inventory.note(machine),
     forget: (machine) => inventory.forget(machine),
     isOpenToAll: options.discoverFor !== undefined,

@@ -10,7 +10,6 @@ import { clientOver, connectTalos, type TalosClient } from './talos-client.ts';
 interface Connection {
   readonly endpoint: GrpcEndpoint;
   readonly keys: TalosKeys;
-  readonly specs: SpecCache;
   /** The number of open clients. */
   users: number;
   cancelIdleTimeout?: () => void;
@@ -28,6 +27,8 @@ export class TalosPool {
   /** Connections without clients, least recently used first. */
   readonly #idle = new Set<Connection>();
   readonly #timer = new SharedTimer();
+  /** Shared, because many resources are the same on all machines. */
+  readonly #specs = new SpecCache(2000);
   #maxIdle: number;
 
   /** Each idle connection holds about 130 KB. */
@@ -49,7 +50,7 @@ export class TalosPool {
       timer: this.#timer,
       lease: { release: () => this.#release(connection), retire: () => this.#retire(connection) },
     });
-    return clientOver(channel, { isMaintenance: false, specs: connection.specs });
+    return clientOver(channel, { isMaintenance: false, specs: this.#specs });
   };
 
   /** Closes idle connections now, and the others with their last client. */
@@ -65,7 +66,6 @@ export class TalosPool {
     const connection = this.#current.get(at) ?? {
       endpoint: openEndpoint(target, target),
       keys,
-      specs: new SpecCache(),
       users: 0,
     };
     this.#current.set(at, connection);

@@ -77,12 +77,13 @@ export async function openTalosReader(
         ]);
         return { address: target.address, mode, ...identity, ...machine, ...meta };
       } catch (fault) {
-        // The machine received its config between the probe and the read. The next observation will detect that.
-        if (mode === 'maintenance' && isFault(fault, 'talos/certificate-required')) {
+        // The machine received its config, or a new certificate, between the probe and the read. The next observation will detect that.
+        const hasChanged = isFault(fault, 'talos/certificate-required') || isFault(fault, 'talos/foreign-certificate');
+        if (mode === 'maintenance' && hasChanged) {
           throw talosUnreachable({
             at: hostAndPort(where),
             call: 'a resource read',
-            reason: 'it left maintenance mode',
+            reason: 'it left maintenance mode or changed its certificate',
           });
         }
         throw fault;

@@ -50,7 +50,7 @@ export async function checkDrift(
     const client = pool.connect({ address, keys });
     return use(client).finally(() => client.close());
   };
-  const look = readTalos(secrets, { pool });
+  const look = readTalos(secrets, { pool, known: facts });
   const find = machineFinder({ spec, rack: () => rack, look });
   const memory = rackMemory(journal);
   try {

@@ -10,6 +10,7 @@ import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
 import { quoteArgument } from '../../session/printing/quote-argument.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
+import { showProgress } from '../../session/printing/show-progress.ts';
 import { watchList } from '../../session/printing/watch-list.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
 import { activeRunPid } from '../../session/rack/lock-rack.ts';
@@ -25,15 +26,16 @@ export const status = (rackPath: string, flags: StatusFlags, world: World): Prom
   reportFaults(world, async () => {
     const job = await statusJob(rackPath, flags, world);
     let lines: readonly StatusLine[] = [];
+    const check = () => showProgress(world, 'Querying machines', (onProgress) => checkStatus(job, world, onProgress));
     const poll = async () => {
-      lines = await checkStatus(job, world);
+      lines = await check();
       return flags.output === 'table'
         ? renderStatus(lines, plainStyleOf(world))
         : renderListingParts(listingOf(lines), flags.output, world);
     };
     if (flags.watch) await watchList(world, poll);
     else if (flags.output === 'table') world.out.write(`${(await poll()).join('\n')}\n`);
-    else await printListing(listingOf((lines = await checkStatus(job, world))), flags.output, world);
+    else await printListing(listingOf((lines = await check())), flags.output, world);
     return lines.some(isProblem) ? 2 : 0;
   });
 

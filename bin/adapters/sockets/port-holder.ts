@@ -53,7 +53,8 @@ export async function portHolder(protocol: 'UDP' | 'TCP', port: number): Promise
 
 /** Returns the program name from the command line. The process name itself may be that of a thread. */
 async function programOf(pid: string): Promise<string> {
-  const [program = '', script = ''] = (await textOf(`/proc/${pid}/cmdline`)).split('\0').map((word) => basename(word));
+  const words = (await textOf(`/proc/${pid}/cmdline`)).split('\0').filter((word) => !word.startsWith('--'));
+  const [program = '', script = ''] = words.map((word) => basename(word));
   if (program === '') return 'a process';
   return /^(node|python|perl|ruby|bash|sh)[\d.]*$/.test(program) && script !== '' ? `${program} ${script}` : program;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
+import type { Fact } from '../../../core/machines/rack.ts';
 import { talosUnreachable } from '../../../talos/wire/talos-faults.ts';
 import { readTalos } from './read-talos.ts';
 
@@ -8,12 +9,13 @@ const never = new AbortController().signal;
 const gone = () => Promise.reject(talosUnreachable({ at: address, call: 'List', reason: 'gone' }));
 
 /** Each connection in turn gives the same response while it is used, with its number as the boot mark. */
-function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[]) {
+function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[], known: readonly Fact[] = []) {
   const told: string[] = [];
   let opened = 0;
   const read = readTalos(
     { keys: async () => undefined },
     {
+      known,
       open: async () => {
         const number = opened++;
         const answer = answers[number] ?? 'refused';
@@ -41,6 +43,18 @@ describe('readTalos', () => {
     expect((await read(address, never)).version).toBe('0');
     read.close();
     expect(told).toEqual(['opened 0', 'closed 0']);
+  });
+
+  it.each([
+    ['configured', 'stored'],
+    ['maintenance', 'none'],
+  ])('starts from the inventory only for an authenticated machine: %s', async (mode, before) => {
+    const lastReading = { at: 0, observation: { address, mode, bootMark: 'stored' } as TalosObservation };
+    const { read } = machine(
+      ['well'],
+      [{ kind: 'known', machine: { macs: [], firstSeen: 0, lastSeen: 0, lastReading } }],
+    );
+    expect((await read(address, never)).version).toBe(before);
   });
 
   it('reconnects immediately when the connection fails, since the machine may have changed mode', async () => {

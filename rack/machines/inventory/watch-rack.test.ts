@@ -49,6 +49,27 @@ describe('watchRack', () => {
     ]);
   });
 
+  it('does not poll an address that a step is polling', async () => {
+    const reads: string[] = [];
+    const { watch, clock } = watching({
+      read: (address) => {
+        reads.push(address);
+        return Promise.reject(new Error('unreachable'));
+      },
+    });
+    const end = new AbortController();
+    const step = async () => {
+      for (let polls = 0; polls < 5; polls += 1) {
+        await watch.look('10.0.1.1', end.signal).catch(() => undefined);
+        await clock.sleep(seconds(2));
+      }
+      end.abort();
+    };
+    await Promise.all([step(), watch.scout(seconds(2), end.signal)]);
+    expect(reads.filter((address) => address === '10.0.1.1')).toHaveLength(5);
+    expect(reads).toContain('10.0.1.2');
+  });
+
   it('holds both machines of a moved NIC and releases them once its owner is clear', () => {
     const { watch, events } = watching();
     watch.observe({ kind: 'talos', observation: observation(1, [1, 3]) });

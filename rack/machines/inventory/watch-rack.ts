@@ -100,6 +100,12 @@ const minPollInterval: Millis = millis(200);
 /** Running cluster members are polled rarely, because a step that changes one polls it itself. */
 const memberPollInterval = ({ machines }: RackSpec): Millis => seconds(Math.max(20, machines.length / 5));
 
+/** A machine that waits in maintenance mode changes little, so in a large rack it is polled less often. */
+const waitingPollInterval = ({ machines }: RackSpec): Millis => seconds(machines.length / 10);
+
+/** Polling skips an address for this long after a step has read it. Steps poll every two seconds. */
+const stepPollGrace: Millis = seconds(3);
+
 export function watchRack(options: RackWatchOptions): RackWatch {
   const { spec, clock, emit, read, remember, addresses = [], scan, nearby } = options;
   let rack = emptyRack;
@@ -111,6 +117,8 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const unlistedReadAt = new Map<string, number>();
   /** The monotonic time until which polling skips an address. */
   const skipUntil = new Map<string, number>();
+  /** The same, for addresses that a step is reading. */
+  const leftToStepsUntil = new Map<string, number>();
   const unnamed = new UnlistedMachines();
   const isNamed = listedMachineMatcher(spec);
 
@@ -223,7 +231,9 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     try {
       const observation = await read(address, signal);
       const isMember = observation.mode === 'configured' && observation.stage === 'running';
+      const isWaiting = observation.stage === 'maintenance' && !observation.disks.some(({ isUnprobed }) => isUnprobed);
       if (isMember) skipUntil.set(address, clock.monotonic() + memberPollInterval(spec));
+      else if (isWaiting) skipUntil.set(address, clock.monotonic() + waitingPollInterval(spec));
       else skipUntil.delete(address);
       failures.delete(address);
       looked.add(address);
@@ -283,7 +293,10 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     observe: learn,
     lastFailure: (address) => failures.get(address),
     wasInspected: (address) => looked.has(address),
-    look,
+    look(address, signal) {
+      leftToStepsUntil.set(address, clock.monotonic() + stepPollGrace);
+      return look(address, signal);
+    },
     async scout(every, signal) {
       const inFlight = new Map<string, Promise<unknown>>();
       /** Least recently polled first. */
@@ -295,7 +308,9 @@ export function watchRack(options: RackWatchOptions): RackWatch {
           .flatMap((one) => [...addressesOf(one, moment()), ...uninspectedAddresses(one)]);
         const worth = new Set([...seen, ...addresses, ...spec.machines.map((entry) => entry.address)]);
         const next = [...worth.difference(queue), ...queue.intersection(worth)].filter(
-          (one) => !inFlight.has(one) && (skipUntil.get(one) ?? 0) <= clock.monotonic(),
+          (one) =>
+            !inFlight.has(one) &&
+            Math.max(skipUntil.get(one) ?? 0, leftToStepsUntil.get(one) ?? 0) <= clock.monotonic(),
         );
         for (const address of next.slice(0, pollBatchSize)) {
           queue.delete(address);

@@ -1,17 +1,22 @@
 import { CORE_SCHEMA, load } from 'js-yaml';
 
-/** Far more than the number of resources that one machine has at a time. */
-const generationSize = 500;
 const maxCachedLength = 4096;
 
 /**
- * Caches the parsed resource specs of one connection. Repeated reads mostly return the same text, and YAML parsing
+ * Caches the parsed resource specs of one connection or pool. Repeated reads mostly return the same text, and YAML parsing
  * dominates their cost. An entry is evicted after two generations without use. The cache, including any sensitive
- * specs, is dropped with the connection.
+ * specs, is dropped with its owner.
  */
 export class SpecCache {
   #young = new Map<string, unknown>();
   #old = new Map<string, unknown>();
+
+  readonly #generationSize: number;
+
+  /** The default is far more than the number of resources that one machine has at a time. */
+  constructor(generationSize = 500) {
+    this.#generationSize = generationSize;
+  }
 
   has(text: string): boolean {
     return this.#young.has(text) || this.#old.has(text);
@@ -22,7 +27,7 @@ export class SpecCache {
     if (this.#young.has(text)) return this.#young.get(text);
     const parsed = this.#old.has(text) ? this.#old.get(text) : freeze(parse(text));
     if (text.length > maxCachedLength) return parsed;
-    if (this.#young.size >= generationSize) [this.#young, this.#old] = [new Map<string, unknown>(), this.#young];
+    if (this.#young.size >= this.#generationSize) [this.#young, this.#old] = [new Map<string, unknown>(), this.#young];
     this.#young.set(text, parsed);
     return parsed;
   }

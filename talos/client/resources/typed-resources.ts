@@ -20,6 +20,9 @@ export type TypedList<Spec> =
 /** Validating one resource costs about as much as parsing this many bytes. */
 const validationCostBytes = 512;
 
+/** Results by parsed spec. `SpecCache` returns the same frozen object for the same text, which is validated once. */
+const validated = new WeakMap<object, { readonly schema: z.ZodType; readonly data: unknown }>();
+
 /** Lists and validates all resources of a type, including those that are tearing down (see `phase`). */
 export async function listTyped<Spec extends z.ZodType>(
   client: Pick<CosiCalls, 'cosiList'>,
@@ -31,9 +34,15 @@ export async function listTyped<Spec extends z.ZodType>(
   const resources: TypedResource<z.output<Spec>>[] = [];
   const unreadable: string[] = [];
   for (const resource of listed.resources) {
+    const earlier = validated.get(resource.spec as object);
+    if (earlier?.schema === kind.spec) {
+      resources.push({ ...resource, spec: earlier.data as z.output<Spec> });
+      continue;
+    }
     await throttleParsing(validationCostBytes);
     const parsed = kind.spec.safeParse(resource.spec);
     if (parsed.success) {
+      if (resource.spec instanceof Object) validated.set(resource.spec, { schema: kind.spec, data: parsed.data });
       resources.push({ ...resource, spec: parsed.data });
       continue;
     }

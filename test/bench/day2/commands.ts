@@ -32,7 +32,7 @@ export const getMachines: Command = {
   isRight({ exitCode, out }, machines) {
     if (exitCode !== 0) return false;
     const { items, unidentified } = JSON.parse(out) as MachineListReport;
-    return items.length === machines && unidentified.length === 0;
+    return items.filter(({ state }) => state === 'configured').length === machines && unidentified.length === 0;
   },
 };
 

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { nodeFlags } from '../../../packaging/set-up.ts';
 
 export interface Cost {
   readonly cpuSeconds: number;
@@ -15,9 +16,10 @@ export interface Finished {
   readonly err: string;
 }
 
-/** Starts Node so that it writes its process status, which has the peak memory, to the working directory on exit. */
+/** Starts Node as the installed command does. It writes its process status, which has the peak memory, to the working directory on exit. */
 export const measuredNode: readonly string[] = [
   process.execPath,
+  ...nodeFlags,
   '--import',
   `data:text/javascript,import fs from 'node:fs';
   process.once('exit', () => fs.writeFileSync('process-status', fs.readFileSync('/proc/self/status')));`,
