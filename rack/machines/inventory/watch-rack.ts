@@ -119,6 +119,8 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const skipUntil = new Map<string, number>();
   /** The same, for addresses that a step is reading. */
   const leftToStepsUntil = new Map<string, number>();
+  /** Successful reads by steps since the last batch of polls. */
+  let stepReads = 0;
   const unnamed = new UnlistedMachines();
   const isNamed = listedMachineMatcher(spec);
 
@@ -293,9 +295,11 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     observe: learn,
     lastFailure: (address) => failures.get(address),
     wasInspected: (address) => looked.has(address),
-    look(address, signal) {
+    async look(address, signal) {
       leftToStepsUntil.set(address, clock.monotonic() + stepPollGrace);
-      return look(address, signal);
+      const observation = await look(address, signal);
+      stepReads += 1;
+      return observation;
     },
     async scout(every, signal) {
       const inFlight = new Map<string, Promise<unknown>>();
@@ -312,7 +316,11 @@ export function watchRack(options: RackWatchOptions): RackWatch {
             !inFlight.has(one) &&
             Math.max(skipUntil.get(one) ?? 0, leftToStepsUntil.get(one) ?? 0) <= clock.monotonic(),
         );
-        for (const address of next.slice(0, pollBatchSize)) {
+        const share = millis(every / Math.max(1, Math.ceil(worth.size / pollBatchSize)));
+        // In a rack that reaches the rate limit, the reads of steps count towards it.
+        const batchSize = share < minPollInterval ? Math.max(2, pollBatchSize - stepReads) : pollBatchSize;
+        stepReads = 0;
+        for (const address of next.slice(0, batchSize)) {
           queue.delete(address);
           queue.add(address);
           const looking = look(address, signal).catch(() => undefined);
@@ -321,7 +329,6 @@ export function watchRack(options: RackWatchOptions): RackWatch {
             looking.finally(() => inFlight.delete(address)),
           );
         }
-        const share = millis(every / Math.max(1, Math.ceil(worth.size / pollBatchSize)));
         await clock.sleep(share > minPollInterval ? share : minPollInterval, signal);
       }
       await Promise.all([sweeping, ...inFlight.values()]);
