@@ -53,6 +53,8 @@ export interface MachineScenario {
   readonly link: string;
   readonly disks: readonly DiskScenario[];
   readonly firmware: FirmwareScenario;
+  /** Talos installs GRUB on a BIOS machine. Default: systemd-boot. */
+  readonly bootLoader?: 'grub';
   /** Version of the network-booted UKI, with the leading v. */
   readonly talosVersion: string;
   readonly faults: readonly MachineFault[];

@@ -38,6 +38,13 @@ export function upgradeOutput(
   ];
 }
 
+/** The lines of the installer's output on a GRUB machine that show its progress. */
+export const grubUpgradeOutput = (disk: SimDisk, version: string): readonly string[] => [
+  `probing bootloader on "${disk.hardware.path}"`,
+  'writing /boot/grub/grub.cfg to disk',
+  `installation of ${version} complete`,
+];
+
 /** Prefixes each line with a timestamp in the format of Go's log package. */
 export const withTimestamps = (lines: readonly string[], at: Date): string => {
   const time = at.toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');

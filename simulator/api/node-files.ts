@@ -44,7 +44,8 @@ export function filesOf(node: TalosNode): ReadonlyMap<string, Uint8Array | 'dire
 /** Vendor GUID of the systemd-boot EFI variables. */
 const loader = '4a67b082-0a4c-41cf-b6c7-440b29bb8c4f';
 
-function efiVariables({ systemDisk }: TalosNode): readonly (readonly [string, string])[] {
+function efiVariables({ systemDisk, host }: TalosNode): readonly (readonly [string, string])[] {
+  if (host.machine.bootLoader === 'grub') return [];
   const { next, selected } = systemDisk?.install?.boot ?? {};
   return [
     ...(next === undefined ? [] : [['LoaderEntryDefault', next] as const]),

@@ -12,7 +12,8 @@ export interface EntryChange {
 
 /**
  * The systemd-boot entries of a disk: UKIs on the EFI partition and EFI variables. Up to Talos 1.13 an upgrade keeps
- * the default entry rather than the running one, so it deletes the running UKI when the two differ.
+ * the default entry rather than the running one, so it deletes the running UKI when the two differ. GRUB's A and B
+ * slots behave the same, but the API shows neither the running slot nor the default.
  */
 export class BootEntries {
   /** Talos version by file. */

@@ -29,8 +29,6 @@ type EtcdHandlers = Pick<
 
 const startedMember = {
   ...{
-    protocolVersion: '3.6.17',
-    storageVersion: '3.6.0',
     dbSize: BigInt(databaseBytes),
     dbSizeInUse: BigInt(usedBytes),
   },
@@ -98,6 +96,8 @@ export function etcdCalls(node: TalosNode): EtcdHandlers {
       const leader = node.isEtcdCutOff ? undefined : cluster.leader;
       const memberStatus = {
         ...startedMember,
+        protocolVersion: member.minor === 7 ? '3.7.1' : '3.6.17',
+        storageVersion: cluster.storageVersion,
         leader: leader?.id ?? 0n,
         raftTerm: cluster.term,
         isLearner: member.isLearner,

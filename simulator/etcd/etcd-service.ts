@@ -43,9 +43,11 @@ export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<voi
   }
   node.setService('etcd', 'Starting', 'Starting etcd', false);
   if (!(await stillOn(pace.startEtcd))) return;
+  if (!cluster.start(member, node.version)) {
+    node.setService('etcd', 'Waiting', 'Error running Containerd(etcd), going to restart forever', false);
+    return;
+  }
   try {
-    member.isUp = true;
-    member.isNamed = true;
     node.change({ etcdMemberId: memberId });
     while (member.isLearner && (await stillOn(pace.promoteLearner))) cluster.promote(memberId);
     let wasHealthy: boolean | undefined;

@@ -45,6 +45,15 @@ describe('simulated etcd', () => {
     expect(cluster.members.size).toBe(1);
   });
 
+  it('raises its storage version once all members have run a newer etcd, which the older one then refuses', () => {
+    const { cluster } = started();
+    const [first, second] = [cluster.listed[0]!, cluster.addLearner('cp-2', '10.0.0.2')!];
+    cluster.start(first, 'v1.14.5');
+    expect([cluster.start(second, 'v1.13.9'), cluster.storageVersion]).toEqual([true, '3.6.0']);
+    cluster.start(second, 'v1.14.5');
+    expect([cluster.start(first, 'v1.13.9'), cluster.storageVersion]).toEqual([false, '3.7.0']);
+  });
+
   it('rejects nodes with another CA', () => {
     expect(started().world.joinable('other')).toBeUndefined();
   });

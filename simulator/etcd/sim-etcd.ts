@@ -1,3 +1,4 @@
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import type { SeededRandom } from '../seeded-random.ts';
 
 export interface EtcdMember {
@@ -9,6 +10,8 @@ export interface EtcdMember {
   isUp: boolean;
   /** The member has started at least once. Until then its name and client URLs are unknown to the cluster. */
   isNamed: boolean;
+  /** The minor version of the etcd 3 that it last ran. */
+  minor?: number;
 }
 
 /** The membership, leader and alarms of one etcd cluster. Its data lasts as long as the rack. */
@@ -23,6 +26,7 @@ export class EtcdCluster {
   readonly #random: SeededRandom;
   #leader: bigint | undefined;
   #term = 1n;
+  #storageMinor = 6;
 
   constructor(ca: string, random: SeededRandom) {
     this.id = random.uint64();
@@ -48,6 +52,21 @@ export class EtcdCluster {
   /** The Raft term, incremented on each leader change. */
   get term(): bigint {
     return this.#term;
+  }
+
+  /** It rises once every member has run a newer etcd, and never falls. */
+  get storageVersion(): string {
+    return `3.${this.#storageMinor}.0`;
+  }
+
+  /** Starts a member with the etcd of a Talos version. Returns false if that etcd is older than the data. */
+  start(member: EtcdMember, talosVersion: string): boolean {
+    const minor = isTalosAtLeast(talosVersion, 14) ? 7 : 6;
+    if (minor < this.#storageMinor) return false;
+    Object.assign(member, { minor, isUp: true, isNamed: true });
+    const oldest = Math.min(...this.listed.map((one) => one.minor ?? this.#storageMinor));
+    this.#storageMinor = Math.max(this.#storageMinor, oldest);
+    return true;
   }
 
   /** Members sorted by ID, as etcd lists them. */

@@ -18,6 +18,7 @@ import { ResourceTable } from '../resources/resource-table.ts';
 import { pace } from '../time/pace.ts';
 import { LineLog } from './line-log.ts';
 import { NodeEvents } from './node-events.ts';
+import { NodeImages } from './node-images.ts';
 import type { NodeFacts, NodeView, ServiceState, Stage, TalosHost } from './talos-host.ts';
 
 /** The state of one Talos boot, from kernel start to the next reboot. */
@@ -50,11 +51,10 @@ export class TalosNode implements NodeView {
   readonly events: NodeEvents;
   readonly kernelLog = new LineLog();
   readonly logs = new Map<string, LineLog>();
-  /** Image digests, keyed by containerd instance and reference. */
-  readonly images = new Map<string, string>();
+  readonly images: NodeImages;
   /** The config was applied in try mode during maintenance, and is not persisted. */
   isOnTrial = false;
-  /** The boot entry that was started; `undefined` after a network boot. */
+  /** The boot entry that was started; `undefined` after a network boot and with GRUB. */
   readonly bootedEntry: string | undefined;
   /**
    * This boot's copy of the META partition, by key. Once Talos has found META, it keeps it until the reboot, whatever
@@ -81,8 +81,9 @@ export class TalosNode implements NodeView {
   constructor(host: TalosHost, version: string, bootedEntry: string | undefined) {
     this.host = host;
     this.#startedAt = host.clock.monotonic();
+    this.images = new NodeImages(host.clock);
     this.version = version;
-    this.bootedEntry = bootedEntry;
+    this.bootedEntry = host.machine.bootLoader === 'grub' ? undefined : bootedEntry;
     this.meta = this.systemDisk?.install?.meta;
     this.resources = new ResourceTable(host.clock);
     this.events = new NodeEvents(host);

@@ -62,7 +62,11 @@ export function powerCalls(node: TalosNode): PowerHandlers {
     rollback(_, call) {
       const install = installed();
       if (install.boot.files.size < 2) {
-        throw new Refusal(status.UNKNOWN, 'previous UKI not found');
+        const isGrub = node.host.machine.bootLoader === 'grub';
+        throw new Refusal(
+          status.UNKNOWN,
+          isGrub ? 'cannot rollback to "", label does not exist' : 'previous UKI not found',
+        );
       }
       install.boot.rollBack();
       // A rollback has no actor ID, neither in its events nor in its reply.

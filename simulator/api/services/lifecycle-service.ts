@@ -5,7 +5,7 @@ import { installUpgrade } from '../../disk/sim-disk.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { pace } from '../../time/pace.ts';
 import { schematicOf, storeOf, versionOf, withDigest } from '../image-store.ts';
-import { preflightOutput, upgradeOutput, withTimestamps } from '../installer-output.ts';
+import { grubUpgradeOutput, preflightOutput, upgradeOutput, withTimestamps } from '../installer-output.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from '../talos-call.ts';
 
 const busy = new WeakSet<TalosNode>();
@@ -69,9 +69,12 @@ export function lifecycleHandlers(node: TalosNode): TalosHandlers<typeof Lifecyc
       }
       const image = source?.imageName ?? '';
       present('upgrade', storeOf(node, containerd), image);
-      yield* run(image, call, (version) =>
-        upgradeOutput(disk, version, installUpgrade(install, version, schematicOf(image)), install.boot.selected),
-      );
+      yield* run(image, call, (version) => {
+        const change = installUpgrade(install, version, schematicOf(image));
+        return node.host.machine.bootLoader === 'grub'
+          ? grubUpgradeOutput(disk, version)
+          : upgradeOutput(disk, version, change, install.boot.selected);
+      });
     },
   };
 }
