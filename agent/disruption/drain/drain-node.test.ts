@@ -69,6 +69,29 @@ describe('drainNode', () => {
     });
   });
 
+  it.each([
+    ['tolerates every taint', { tolerations: [{ operator: 'Exists' }] }, 'other', 'done'],
+    ['tolerates the cordon', { tolerations: [{ key: 'node.kubernetes.io/unschedulable' }] }, 'other', 'done'],
+    ['is pinned to the node', {}, 'web', 'done'],
+    [
+      'tolerates only NoExecute taints',
+      { tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] },
+      'other',
+      'todo',
+    ],
+  ])('waits for a new pod only if it can run elsewhere: one that %s', async (_what, spec, owner, kind) => {
+    const podOf = (uid: string, ownerUid: string) => ({
+      ...pod('web-0', { uid, ownerReferences: [{ kind: 'StatefulSet', uid: ownerUid }] }),
+      spec: { nodeName: 'node-1', ...spec },
+    });
+    const pods = [podOf('first', 'web')];
+    const { apply, check, evicted } = site(pods);
+    await apply();
+    expect([evicted, (await check()).kind]).toEqual([['web-0'], 'todo']);
+    pods[0] = podOf('second', owner);
+    expect((await check()).kind).toBe(kind);
+  });
+
   const budget = (name: string) => ({
     metadata: { name, namespace: 'default' },
     spec: { selector: { matchLabels: { app: 'db' } } },
@@ -115,12 +138,15 @@ describe('drainNode', () => {
     const volume = (name: string) => ({ metadata: { name }, spec: { claimRef: { namespace: 'default', name } } });
     const logs = {
       ...pod('logs', { ownerReferences: [{ kind: 'DaemonSet' }] }),
-      spec: { nodeName: 'node-1', volumes: [{ persistentVolumeClaim: { claimName: 'logs' } }] },
+      spec: {
+        nodeName: 'node-1',
+        volumes: [{ persistentVolumeClaim: { claimName: 'logs' } }, { name: 'tmp', ephemeral: {} }],
+      },
     };
-    const PersistentVolume = [volume('logs'), volume('db')];
+    const PersistentVolume = [volume('logs'), volume('logs-tmp'), volume('db')];
     const of = (...names: string[]) =>
       site([logs], [], { VolumeAttachment: names.map(attached), PersistentVolume }).check();
     expect(await of('logs', 'db')).toEqual({ kind: 'blocked', reason: 'waiting for db to be detached' });
-    expect(await of('logs')).toEqual({ kind: 'done' });
+    expect(await of('logs', 'logs-tmp')).toEqual({ kind: 'done' });
   });
 });

@@ -3,7 +3,7 @@ import { defineFault, faultFrom } from '../../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
-import { needsEviction, type Pod, podName } from './pod.ts';
+import { needsEviction, ownersOf, type Pod, podName, toleratesCordon, volumeClaimsOf } from './pod.ts';
 import {
   blockingBudgets,
   describeBlockedEviction,
@@ -34,10 +34,17 @@ const drainTimeout: Millis = minutes(30);
 
 export const drainStepId = (name: string) => `drain/${name}`;
 
-/** Drains the node: evicts its pods and waits until their volumes are detached. DaemonSet pods and static pods stay. */
+/**
+ * Drains the node: evicts its pods and waits until their volumes are detached. DaemonSet pods and static pods stay, and
+ * so do pods that arrive despite the cordon, because each eviction would only bring another.
+ */
 export function drainNode(name: string, kube: UseKube, after: readonly string[]): Step {
+  /** The pods that were on the node at the first eviction. */
+  let original: readonly Pod[] | undefined;
   const podsOn = async (client: KubeClient, signal: AbortSignal) =>
-    ((await client.podsOn(name, signal)) as readonly Pod[]).filter((pod) => needsEviction(pod, name));
+    ((await client.podsOn(name, signal)) as readonly Pod[]).filter(
+      (pod) => needsEviction(pod, name) && (original === undefined || !ignoresCordon(pod, original)),
+    );
   const budgetsOf = async (client: KubeClient, signal: AbortSignal) =>
     (await client.list('policy/v1', 'PodDisruptionBudget', undefined, signal)) as readonly PodDisruptionBudget[];
   /**
@@ -73,7 +80,9 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
         // delay the others.
         refusedState = undefined;
         const refused: { readonly pod: Pod; readonly why: unknown }[] = [];
-        for (const pod of await podsOn(client, signal)) {
+        const present = await podsOn(client, signal);
+        original ??= present;
+        for (const pod of present) {
           const { metadata } = pod;
           await client
             .evict(metadata.name, metadata.namespace ?? 'default', signal)
@@ -95,6 +104,14 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
   };
 }
 
+/** Whether the pod is new, and tolerates the cordon or replaces an evicted pod (which is then pinned by `nodeName`). */
+function ignoresCordon(pod: Pod, original: readonly Pod[]): boolean {
+  if (original.some((one) => podName(one) === podName(pod) && one.metadata['uid'] === pod.metadata['uid']))
+    return false;
+  const owner = ownersOf(pod)[0]?.uid;
+  return toleratesCordon(pod) || (owner !== undefined && original.some((one) => ownersOf(one)[0]?.uid === owner));
+}
+
 const describeBlockedEvictions = (pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]): readonly string[] =>
   pods.flatMap((pod) => blockingBudgets(budgets, pod).map((budget) => describeBlockedEviction(budget, pod)));
 
@@ -110,11 +127,7 @@ export async function volumesInUse(client: KubeClient, name: string, signal: Abo
   const attached = await volumesOn(client, name, signal);
   if (attached.length === 0) return [];
   const pods = (await client.podsOn(name, signal)) as readonly Pod[];
-  const claims = new Set(
-    pods.flatMap(({ metadata, spec }) =>
-      (spec?.volumes ?? []).map(({ persistentVolumeClaim: claim }) => `${metadata.namespace}/${claim?.claimName}`),
-    ),
-  );
+  const claims = new Set(pods.flatMap(volumeClaimsOf));
   const volumes = await client.list('v1', 'PersistentVolume', undefined, signal);
   const claimOf = (volume: KubeObject | undefined) =>
     `${String(dig(volume, 'spec', 'claimRef', 'namespace'))}/${String(dig(volume, 'spec', 'claimRef', 'name'))}`;

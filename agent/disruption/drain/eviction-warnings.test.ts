@@ -30,6 +30,8 @@ it('lists the pods that a drain disrupts, most severe first, and omits the other
     pod('disk-2', 'disk', { nodeName: 'w-2' }),
     pod('db-1', 'db', {}, { app: 'db' }),
     pod('db-2', 'db', { nodeName: 'w-2' }, { app: 'db' }),
+    pod('operator-1', 'operator', { tolerations: [{ operator: 'Exists' }] }),
+    pod('operator-2', 'operator', { nodeName: 'w-2' }),
     pod('mail', 'mail'),
     pod('cache-1', 'cache', { volumes: [{ emptyDir: {} }] }),
     pod('cache-2', 'cache', { nodeName: 'w-2' }),
@@ -56,6 +58,7 @@ it('lists the pods that a drain disrupts, most severe first, and omits the other
     'shop/shell.',
     'shop/disk-1.',
     'shop/db-1.',
+    'shop/operator-1.',
     'shop/mail.',
     'shop/cache-1.',
   ]);

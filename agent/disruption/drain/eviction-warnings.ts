@@ -1,5 +1,5 @@
 import { dig, digText, type KubeObject } from '../../../cluster/index.ts';
-import { needsEviction, ownersOf, type Pod, podName } from './pod.ts';
+import { needsEviction, ownersOf, type Pod, podName, toleratesCordon } from './pod.ts';
 import { blockingBudgets, type PodDisruptionBudget } from './pod-disruption-budget.ts';
 
 export interface Workloads {
@@ -28,6 +28,7 @@ export function evictionWarnings({ pods, budgets, volumes }: Workloads, nodes: r
       (pod) => blockingBudgets(budgets, pod).length > 0,
       'are currently blocked by a PodDisruptionBudget, which delays the drain',
     ],
+    [toleratesCordon, 'tolerate the cordon, so they may return to their node and stop with it'],
     [isSingleReplica, 'have a single replica and are unavailable while they are rescheduled'],
     [usesEmptyDir, 'will lose their emptyDir data'],
   ];

@@ -4,7 +4,10 @@ import type { KubeObject } from '../../../cluster/index.ts';
 export interface Pod extends KubeObject {
   readonly spec?: {
     readonly nodeName?: string;
+    readonly tolerations?: readonly Toleration[];
     readonly volumes?: readonly {
+      readonly name?: string;
+      readonly ephemeral?: object;
       readonly emptyDir?: object;
       readonly persistentVolumeClaim?: { readonly claimName: string };
     }[];
@@ -13,6 +16,13 @@ export interface Pod extends KubeObject {
     readonly phase?: string;
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
   };
+}
+
+interface Toleration {
+  readonly key?: string;
+  readonly operator?: string;
+  readonly value?: string;
+  readonly effect?: string;
 }
 
 interface Owner {
@@ -32,3 +42,17 @@ export function needsEviction(pod: Pod, node: string): boolean {
   const isMirror = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   return !isMirror && !ownersOf(pod).some(({ kind }) => kind === 'DaemonSet' || kind === 'Node');
 }
+
+/** Whether the scheduler may place the pod on a cordoned node. */
+export const toleratesCordon = ({ spec }: Pod): boolean =>
+  (spec?.tolerations ?? []).some(({ key = '', operator, value = '', effect = '' }) => {
+    if (effect !== '' && effect !== 'NoSchedule') return false;
+    return key === '' ? operator === 'Exists' : key === 'node.kubernetes.io/unschedulable' && value === '';
+  });
+
+/** The pod's PersistentVolumeClaims as `NAMESPACE/NAME`. A generic ephemeral volume has one named `POD-VOLUME`. */
+export const volumeClaimsOf = ({ metadata, spec }: Pod): readonly string[] =>
+  (spec?.volumes ?? []).flatMap(({ name, ephemeral, persistentVolumeClaim }) => {
+    const claim = ephemeral === undefined ? persistentVolumeClaim?.claimName : `${metadata.name}-${name}`;
+    return claim === undefined ? [] : [`${metadata.namespace ?? 'default'}/${claim}`];
+  });
