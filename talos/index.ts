@@ -12,6 +12,7 @@ export { type CaTrust, type RotatableCa, readCaTrust, withCaTrust } from './chan
 export { vipsInConfig } from './change/config-vips.ts';
 export { type DesiredConfig, type KubernetesChange, renderDesiredConfig } from './change/desired-config.ts';
 export { configValueKey, digestConfig } from './change/digest-config.ts';
+export { type DowngradedConfig, downgradeConfig } from './change/downgrade-config.ts';
 export { withTimeServers } from './change/with-time-servers.ts';
 export { LineSplitter } from './client/line-splitter.ts';
 export type { CosiResource, ResourceKind } from './client/resources/cosi-resource.ts';
@@ -39,7 +40,7 @@ export { patchLayersOf } from './config/patches/config-patches.ts';
 export { fixKnownConfigIssues } from './config/patches/fix-known-issues.ts';
 export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
-export { contractOf } from './document/talos-contract.ts';
+export { contractOf, findContract, type TalosContract } from './document/talos-contract.ts';
 export { type CertificateAndKey, createCa } from './keys/certificates/certificate.ts';
 export { createAdminKeys, createClientKeys } from './keys/certificates/client-certificate.ts';
 export {
@@ -76,7 +77,13 @@ export { ConsoleCertificates } from './reading/console-certificates.ts';
 export { describePull } from './reading/describe-pull.ts';
 export { isBootstrapRequested } from './reading/is-bootstrap-requested.ts';
 export { openTalosReader, type TalosReader } from './reading/open-reader.ts';
-export { type BootEntries, fallbackKey, nextBootEntryDiffers, readBootEntries } from './reading/read-boot-entries.ts';
+export {
+  type BootEntries,
+  fallbackKey,
+  hasBootEntries,
+  nextBootEntryDiffers,
+  readBootEntries,
+} from './reading/read-boot-entries.ts';
 export { readEtcdPartition } from './reading/read-etcd-partition.ts';
 export { readMacs } from './reading/read-machine.ts';
 export { readTalosNodeHealth, type StaticPod, type TalosNodeHealth } from './reading/read-node-health.ts';

@@ -37,6 +37,10 @@ export async function clearUpgradeStarted(client: KubeClient, name: string, sign
     await setAnnotation(client, name, null, signal);
 }
 
+/** Whether an upgrade was started during the machine's current boot. */
+export const hasStartedInThisBoot = (node: KubeObject | undefined, observation: TalosObservation): boolean =>
+  node?.metadata.annotations?.[upgradeStartedAnnotation] === annotationValue(observation);
+
 /** Whether the machine has rebooted since its upgrade started and still runs the previous version. */
 export function hasFallenBack(node: KubeObject | undefined, observation: TalosObservation): boolean {
   const mark = node?.metadata.annotations?.[upgradeStartedAnnotation];

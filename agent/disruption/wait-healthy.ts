@@ -7,7 +7,14 @@ import { machineProblems, unmetTalosConditions } from '../../installer/steps/mac
 import type { ClusterAccess } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import type { FindMachine } from '../../rack/machines/matching/find-machine.ts';
-import { canReportConnectivity, fallbackKey, readBootEntries, readTalosNodeHealth } from '../../talos/index.ts';
+import {
+  canReportConnectivity,
+  fallbackKey,
+  findContract,
+  readBootEntries,
+  readTalosNodeHealth,
+  type TalosClient,
+} from '../../talos/index.ts';
 
 /** How long a node must stay healthy. A faulty Talos version usually fails soon after it boots. */
 const defaultStableTime: Millis = seconds(30);
@@ -28,6 +35,23 @@ interface HealthWait {
 }
 
 /**
+ * Describes the problems of a machine's services and static pods. Talos' diagnostics are left out: they are warnings,
+ * no part of its readiness, and last through reboots.
+ */
+export const readServiceProblems = async (
+  client: TalosClient,
+  { entry, spec }: { readonly entry: MachineSpec; readonly spec: RackSpec },
+  signal: AbortSignal,
+): Promise<readonly string[]> =>
+  machineProblems({ ...(await readTalosNodeHealth(client, { signal })), diagnostics: [] }, entry, spec);
+
+/** The rack as it applies to a machine that runs an older version than the rack file names, as after a rollback. */
+const asRunning = (spec: RackSpec, version: string): RackSpec =>
+  canReportConnectivity(spec) && findContract(version) !== undefined
+    ? { ...spec, talos: { ...spec.talos, version } }
+    : spec;
+
+/**
  * Waits until the machine is healthy and stays healthy for a while: its Talos conditions are met, its services run, it
  * has no fallback boot entry, etcd is healthy (for a control plane), and its node is Ready. Only then may the next
  * machine go down.
@@ -39,23 +63,22 @@ export function waitHealthy(
 ): Step {
   const { name, role } = entry;
   let healthySince: Millis | undefined;
-  // Talos before 1.13 never reports a machine without a gateway as ready, and would keep its fallback entry forever.
-  const talosDropsFallback = canReportConnectivity(spec);
   let hasFallback = false;
   const problemNow = async (signal: AbortSignal): Promise<string | undefined> => {
     const observation = await find(entry, signal);
     if (observation.mode !== 'configured') return 'is in maintenance mode';
-    const unmet = unmetTalosConditions(observation, spec);
+    const running = asRunning(spec, observation.version);
+    const unmet = unmetTalosConditions(observation, running);
     if (unmet.length > 0) return `${observation.stage}; waiting for ${unmet.join(', ')}`;
     if (observation.stage !== 'running') return observation.stage;
-    const { vitals, fallback } = await cluster.talos(entry, async (client) => ({
-      vitals: await readTalosNodeHealth(client, { signal }),
+    const { problems, fallback } = await cluster.talos(entry, async (client) => ({
+      problems: await readServiceProblems(client, { entry, spec }, signal),
       fallback: (await readBootEntries(client, { signal })).fallback,
     }));
-    const problems = machineProblems(vitals, entry, spec);
     if (problems.length > 0) return problems.join('; ');
     hasFallback = fallback !== undefined;
-    if (hasFallback && talosDropsFallback) return `still has the fallback boot entry ${fallback}`;
+    // Talos before 1.13 never reports a machine without a gateway as ready, and would keep its fallback entry forever.
+    if (hasFallback && canReportConnectivity(running)) return `still has the fallback boot entry ${fallback}`;
     if (role === 'controlplane') {
       const etcd = await askEtcd(signal);
       if (etcd.members.length === 0 || etcd.problems.length > 0)

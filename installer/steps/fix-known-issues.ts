@@ -6,7 +6,7 @@ import { queryEach } from '../../rack/machines/query-each.ts';
 import type { RecordConfig } from '../../rack/memory/config-recorder.ts';
 import { fixKnownConfigIssues, resourceKinds, type TalosClient } from '../../talos/index.ts';
 
-const configUnavailable = defineFault<{ name: string }>('installer/config-not-shown', {
+export const configUnavailable = defineFault<{ name: string }>('installer/config-not-shown', {
   kind: 'environment',
   title: ({ name }) => `The machine config of ${name} is not available yet`,
   state: () => 'Nothing was changed.',

@@ -24,7 +24,7 @@ const upgradeKey = `0x0${fallbackKey}`;
 
 /** Reads the boot entries. Needs credentials. Throws the faults in talos-faults.ts. */
 export async function readBootEntries(
-  client: Pick<TalosClient, 'cosiList' | 'readFile'>,
+  client: Pick<TalosClient, 'cosiList' | 'readFile' | 'version'>,
   options: CallOptions = {},
 ): Promise<BootEntries> {
   const [booted, meta, next] = await Promise.all([
@@ -32,7 +32,7 @@ export async function readBootEntries(
     listPresent(client, kinds.metaKeys, options),
     readNext(client, options),
   ]);
-  const running = booted?.[0]?.spec.bootedEntry;
+  const running = await correctBooted(client, { booted: booted?.[0]?.spec.bootedEntry, next }, options);
   const fallback = meta?.find(({ id }) => id === upgradeKey)?.spec.value;
   return {
     ...(running === undefined || running === '' ? {} : { booted: running }),
@@ -40,6 +40,23 @@ export async function readBootEntries(
     ...(fallback === undefined ? {} : { fallback }),
   };
 }
+
+/**
+ * Talos derives the booted entry from EFI variables, which can be stale after a kexec. If it is not of the running
+ * version and the default entry is, the default entry is what runs.
+ */
+async function correctBooted(
+  client: Pick<TalosClient, 'version'>,
+  { booted, next }: { readonly booted: string | undefined; readonly next: string | undefined },
+  options: CallOptions,
+): Promise<string | undefined> {
+  if (booted === undefined || booted === '' || next === undefined || versionOf(booted) === versionOf(next))
+    return booted;
+  return versionOf(next) === (await client.version(options)).tag.toLowerCase() ? next : booted;
+}
+
+/** `v1.13.9` for `Talos-v1.13.9.efi` and `Talos-v1.13.9~1.efi`. */
+const versionOf = (entry: string): string => entry.toLowerCase().replaceAll(/^talos-|(~\d+)?\.efi$/g, '');
 
 async function readNext(client: Pick<TalosClient, 'readFile'>, options: CallOptions): Promise<string | undefined> {
   try {
@@ -53,6 +70,10 @@ async function readNext(client: Pick<TalosClient, 'readFile'>, options: CallOpti
 /** Decodes four attribute bytes followed by NUL-terminated UTF-16 (Linux efivarfs; UEFI 2.10 section 8.2). */
 export const decodeEfiText = (variable: Uint8Array): string =>
   Buffer.from(variable.subarray(4)).toString('utf16le').replace(/\0.*$/s, '');
+
+/** Whether the machine shows which entry it runs and which is the default. One that boots with GRUB shows neither. */
+export const hasBootEntries = (entries: BootEntries): entries is BootEntries & { booted: string; next: string } =>
+  entries.booted !== undefined && entries.next !== undefined;
 
 /** Whether the next boot entry differs from the running one. Ignores case, which firmware may change. */
 export const nextBootEntryDiffers = ({ booted, next }: BootEntries): boolean =>

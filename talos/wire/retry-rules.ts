@@ -95,6 +95,22 @@ export const retryRules: readonly RetryRule[] = [
   { calls: deletions, code: status.ALREADY_EXISTS, means: 'stop', fault: talosRefused },
   // The caller chose the image or disk name, so waiting will not make it appear.
   { calls: ['Pull', 'ImagePull', 'BlockDeviceWipe'], code: status.NOT_FOUND, means: 'stop', fault: talosRefused },
+  // The machine has only one boot entry (systemd-boot) or slot (GRUB).
+  {
+    calls: ['Rollback'],
+    code: status.UNKNOWN,
+    text: /previous UKI not found|label does not exist/,
+    means: 'stop',
+    fault: talosRefused,
+  },
+  // The installer did not start, because Talos has collected its image.
+  {
+    calls: ['Upgrade'],
+    code: status.INTERNAL,
+    text: /not found in containerd store/,
+    means: 'wait',
+    fault: talosNotFound,
+  },
 
   { code: status.CANCELLED, means: 'wait', fault: talosUnreachable },
   { code: status.UNKNOWN, means: 'wait', fault: talosFailed },

@@ -1,4 +1,5 @@
-import { defineFault } from '../../../core/fault.ts';
+import { defineFault, faultFrom } from '../../../core/fault.ts';
+import type { Journal } from '../../../core/journal/journal.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/step.ts';
@@ -6,9 +7,12 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
+import { systemName, systemOf } from '../../../rack/machines/upgrade-target.ts';
+import { forgetSteps } from '../../../rack/memory/forget-steps.ts';
 import { rollbackStepId } from '../../../rack/memory/machine-history.ts';
 import { readBootEntries } from '../../../talos/index.ts';
 import { forfeitEtcdLeadership } from '../../disruption/forfeit-leadership.ts';
+import type { RollbackRoute } from './rollback-route.ts';
 
 const rollbackHadNoEffect = defineFault<{ name: string; runs: string }>('agent/rolled-back-in-vain', {
   kind: 'operator',
@@ -17,6 +21,14 @@ const rollbackHadNoEffect = defineFault<{ name: string; runs: string }>('agent/r
   state: () => 'The machine is running and still cordoned.',
   remedy: ({ name }) =>
     `Check the boot menu on its console. If it has another entry, select it, then run rackwright rollback ${name} again.`,
+});
+
+const noPreviousVersion = defineFault<{ name: string }>('agent/no-previous-version', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name }) => `${name} has no previous Talos version on its disk`,
+  state: ({ name }) => `${name} was not rebooted.`,
+  remedy: () => 'Check the machine name. To install another version, set talos.version and run rackwright upgrade.',
 });
 
 /** What the step's check passes to its gates and to `apply`. */
@@ -28,7 +40,8 @@ export interface RollbackState {
 
 export interface RollBackTalosOptions {
   readonly entry: MachineSpec;
-  readonly after: readonly string[];
+  readonly route: RollbackRoute;
+  readonly journal: Pick<Journal, 'pastOf' | 'append'>;
   readonly find: FindMachine;
   readonly talos: ClusterAccess['talos'];
   readonly gates: readonly Gate<RollbackState>[];
@@ -38,13 +51,17 @@ export interface RollBackTalosOptions {
  * Switches the machine from its default boot entry to the other one. This rolls back an upgrade. If the previous
  * version was selected in the boot menu, it makes that entry the default, which Talos never does by itself.
  */
-export function rollBackTalos({ entry, after, find, talos, gates }: RollBackTalosOptions): Step {
+export function rollBackTalos({ entry, route, journal, find, talos, gates }: RollBackTalosOptions): Step {
   const { name, role } = entry;
+  const { from, to } = route;
   return defineStep<RollbackState>({
     id: rollbackStepId(name),
-    title: `Roll back ${name} to the previous Talos version`,
+    title:
+      from.name === to?.name
+        ? `Make Talos ${from.name} the boot default of ${name}, and reboot`
+        : `Roll back ${name} from Talos ${from.name} to ${to?.name ?? 'its previous version'}`,
     machine: name,
-    after,
+    after: [],
     timeout: minutes(30),
     once: true,
     gates,
@@ -56,26 +73,35 @@ export function rollBackTalos({ entry, after, find, talos, gates }: RollBackTalo
       const { booted, next = '' } = await talos(entry, (client) => readBootEntries(client, { signal }));
       const recorded = past.uncertain ? past.memory : undefined;
       const isSame = (one: string | undefined, other = '') => one?.toLowerCase() === other.toLowerCase();
+      const runs = systemName(systemOf(observation));
       if (recorded !== undefined && recorded['bootMark'] !== bootMark) {
-        // Without UEFI there are no boot entries, so compare versions instead.
-        const isRolledBack =
-          recorded['away'] === '' ? version !== recorded['version'] : !isSame(next, recorded['away']);
-        if (isRolledBack && (recorded['away'] === '' || !isSame(booted, recorded['away']))) return done;
-        throw rollbackHadNoEffect({ name, runs: booted ?? version });
+        const { away, to: wanted, runs: before } = recorded;
+        // GRUB shows no boot entries, so compare what runs instead. Older journals have only the version.
+        const hasChanged = before === undefined ? version !== recorded['version'] : runs !== before;
+        const isRolledBack = away === '' ? hasChanged || runs === wanted : !isSame(next, away) && !isSame(booted, away);
+        if (isRolledBack) return done;
+        throw rollbackHadNoEffect({ name, runs: booted ?? runs });
       }
       const away = recorded?.['away'] ?? next;
       return todo(`runs ${booted ?? version}; its default boot entry is ${next === '' ? 'the same' : next}`, {
         // If an earlier run switched the entry and ended before the reboot, a second rollback would switch it back.
         found: { observation, isSwitched: away !== '' && !isSame(next, away) },
-        memory: { bootMark, version, away },
+        memory: { bootMark, version, away, runs, to: to?.name ?? '' },
         untouched: true,
       });
     },
     apply: ({ isSwitched }, signal) =>
       talos(entry, async (client) => {
         if (role === 'controlplane') await forfeitEtcdLeadership(client, signal);
-        if (isSwitched) await client.reboot('DEFAULT', { signal });
-        else await client.rollback({ signal });
+        if (isSwitched) {
+          await client.reboot('DEFAULT', { signal });
+          return;
+        }
+        await client.rollback({ signal }).catch(async (cause: unknown) => {
+          if (faultFrom(cause).code !== 'talos/refused') throw cause;
+          await forgetSteps(journal, [rollbackStepId(name)], 'Talos refused the rollback');
+          throw noPreviousVersion({ name }, { cause });
+        });
       }),
   });
 }

@@ -26,7 +26,7 @@ export async function proposeStage(
     ask: async () => undefined,
     assumed: undefined,
     plan: () => plan,
-    done: `Talos ${target.version} installer pre-pulled on ${machines.map(({ name }) => name).join(', ')}; nothing was upgraded`,
+    done: `Talos ${target.version} installer pre-pulled on ${machines.map(({ name }) => name).join(', ')}; nothing was upgraded. Talos deletes the image after about an hour`,
     next: options.resumeCommand.replace(/ --stage(?= |$)/, ''),
   };
 }

@@ -25,6 +25,7 @@ import { batchesOf } from '../rollout/upgrade-pace.ts';
 import type { UpgradeOptions } from '../upgrade-options.ts';
 import type { ObservedMachine } from './inspect-machines.ts';
 import { ensureReleaseReady } from './release/ensure-release-ready.ts';
+import { pointOfNoReturn } from './release/etcd-version.ts';
 import { ensureDirectUpgrade, isBehind } from './release/upgrade-path.ts';
 import { hasGoneBack } from './steps/upgrade-history.ts';
 import { upgradeDeps } from './upgrade-deps.ts';
@@ -74,6 +75,11 @@ export async function proposeUpgrade(
     view,
     async ensureReady() {
       await ensureReleaseReady(rack, behind, target.version);
+      const lastChance = pointOfNoReturn(
+        batches.flat().flatMap((entry) => behind.filter((one) => one.entry === entry)),
+        target.version,
+      );
+      if (lastChance !== undefined) options.emit({ type: 'plan.doubted', reason: lastChance });
       await warnOfEvictions(rack, booting);
       warnOfOutage(rack, booting, options);
       return undefined;

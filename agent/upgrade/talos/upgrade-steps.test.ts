@@ -26,6 +26,7 @@ function stepsFor(see: () => Partial<TalosObservation>, more: object = {}) {
     target: { version: 'v1.13.9', image: '' },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
     isBegun: () => true,
+    journal: { pastOf: () => never },
     recordFailure: async (_entry: unknown, why: string) => void failures.push(why),
     ...more,
   } as unknown as UpgradeDeps;
@@ -70,7 +71,10 @@ describe('the upgrade steps of a machine', () => {
       kind: 'wait',
       reason: 'cp-1 is waiting for time: time is not synced',
     });
-    expect(await stepsFor(() => ({ unmetConditions: [] })).ask('cordon', 'machine-well')).toMatchObject(pass);
+    const cluster = { talos: async () => [], kube: async () => undefined };
+    expect(await stepsFor(() => ({ unmetConditions: [] }), { cluster }).ask('cordon', 'machine-well')).toMatchObject(
+      pass,
+    );
   });
 
   it('do not uncordon a node whose default boot entry is not the running one', async () => {
@@ -90,6 +94,7 @@ describe('the upgrade steps of a machine', () => {
   ])('$what after the image is written', async ({ isHealthy, isWakeOnly = false, calls }) => {
     const called: string[] = [];
     const client = {
+      images: async () => [{ name: '' }],
       lifecycleUpgrade: async () => void called.push('write'),
       etcdForfeitLeadership: async () => undefined,
       reboot: async () => void called.push('reboot'),
@@ -111,7 +116,7 @@ describe('the upgrade steps of a machine', () => {
       askEtcd: async () => ({ members, problems: [] }),
     });
     const applied = step('upgrade').apply?.(
-      { observation: { version: 'v1.13.8', disks: [] }, isWritten: false },
+      { observation: { version: 'v1.13.8', disks: [] }, isWritten: false, memory: {} },
       signal,
     );
     if (calls.includes('reboot')) await applied;

@@ -2,11 +2,13 @@ import { runRollback } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { Cli } from '../../session/cli.ts';
+import type { GateReason } from '../../session/parse-options.ts';
 import { runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { ResetFlags } from '../node/reset.ts';
 
 export interface RollbackFlags extends Omit<ResetFlags, 'dead'> {
   readonly bootMenu?: true;
+  readonly override?: readonly GateReason[];
   readonly outage?: string;
 }
 
@@ -22,6 +24,7 @@ export const rollback = (
         ...options,
         machine,
         usesBootMenu: flags.bootMenu === true,
+        gateOverrides: new Map(flags.override),
         outageBecause: flags.outage,
         offlineBecause: flags.offlineVolumes,
         approval: { yes: flags.yes, confirm: [], ask },

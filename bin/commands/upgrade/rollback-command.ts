@@ -1,5 +1,6 @@
 import type { RollbackFlags } from '../../actions/upgrade/rollback.ts';
 import type { AddCommand } from '../../session/cli.ts';
+import { collectGate } from '../../session/parse-options.ts';
 import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
 import { withPlanOptions } from '../node/node-command.ts';
 import { downtimeOptions } from './upgrade-options.ts';
@@ -16,7 +17,8 @@ export const addRollbackCommand: AddCommand = (program, cli) => {
     .option(
       '--boot-menu',
       'for a machine that did not come back: power-cycle it and select the previous boot entry over the serial console',
-    );
+    )
+    .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate);
   for (const option of downtimeOptions()) command.addOption(option);
   withPlanOptions(command).action(async (first: string, second: string, flags: RollbackFlags) => {
     const [machine, path] = machineAndRackFile(first, second);

@@ -2,6 +2,8 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 import { contractOf, isContractAtLeast } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 
+export const probeName = 'own-api';
+
 /**
  * Adds a network probe if the rack has no gateway. Talos reports ready, and marks an upgrade as good, only with a
  * default route or when all probes pass (`network.StatusController`). The probe targets the machine's own API, because
@@ -12,7 +14,7 @@ export const connectivityProbe = (spec: RackSpec, { address }: MachineSpec): Pla
   spec.network.gateway === undefined && canReportConnectivity(spec)
     ? [
         configDocument(contractOf(spec.talos.version), 'TCPProbeConfig', {
-          name: 'own-api',
+          name: probeName,
           interval: '10s',
           endpoint: `${address}:50000`,
         }),

@@ -69,6 +69,9 @@ it('upgrades the oldest Talos to the newest through intermediate minors, with a 
       // Events arrive with a short delay.
       expect(when('step.started', 'cordon/node-1') - when('step.done', 'uncordon/cp-1')).toBeGreaterThan(minutes(1.9));
 
+      const back = ['rollback', 'cp-1', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
+      expectExit(await testRack.run(back), 3, 'agent/rollback-etcd-unreadable');
+
       await wants(testRack, 'v1.15.0');
       expectExit(await testRack.run(upgrade), 0);
       expect(upgrades(testRack)).toEqual(names.map(() => ['v1.12.11', 'v1.13.9', 'v1.14.8', 'v1.15.0']));

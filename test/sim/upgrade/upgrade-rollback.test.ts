@@ -9,7 +9,7 @@ import { withFault, withTestRack } from '../harness/with-test-rack.ts';
 /** An installed rack whose rack file now specifies Talos v1.13.9. */
 const at = (
   number: number,
-  size: RackSize & { readonly talosVersion: string },
+  size: RackSize & { readonly talosVersion: string; readonly isGrub?: true },
   visit: (testRack: TestRack) => Promise<void>,
   fault?: Parameters<typeof withFault>,
 ) =>
@@ -17,7 +17,9 @@ const at = (
     number,
     {
       change: (scenario) => {
-        const resized = resizeScenario(scenario, size);
+        const sized = resizeScenario(scenario, size);
+        const machines = sized.machines.map((one) => (size.isGrub ? { ...one, bootLoader: 'grub' as const } : one));
+        const resized = { ...sized, machines };
         return fault === undefined ? resized : withFault(...fault)(resized);
       },
       changeFile: (text) => resizeRackFile(text, size),
@@ -80,6 +82,31 @@ describe('rackwright upgrade', () => {
         expectExit(await testRack.run([...command, '--retry', 'upgrade/node-1']), 0);
       },
       ['node-1', { kind: 'upgrade-hangs', times: 1 }],
+    ));
+
+  it.concurrent('on GRUB, rolls back neither a machine without a previous version nor one that has fallen back', () =>
+    at(
+      220,
+      { controlPlanes: 1, workers: 1, talosVersion: 'v1.13.8', isGrub: true },
+      async (testRack) => {
+        const { boot } = testRack.rack.machine('node-1').disks.find(({ install }) => install !== undefined)!.install!;
+        const upgrade = ['upgrade', 'rack.yaml', '--only', 'os', '--machine', 'node-1', '--yes'];
+        const rollback = ['rollback', 'node-1', 'rack.yaml', '--yes'];
+        // This rack has no gateway, and Talos v1.12 could not read its network probe.
+        expectExit(await testRack.run(rollback), 3, 'agent/rollback-unverified');
+        const override = ['--override', 'rollback-verified=a patch release'];
+        expectExit(await testRack.run([...rollback, ...override]), 3, 'agent/no-previous-version');
+        const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
+        expect((await kube.list('v1', 'Node')).filter(isCordoned)).toEqual([]);
+        await kube.close();
+
+        expectExit(await testRack.run(upgrade), 7, 'agent/fell-back');
+        expectExit(await testRack.run(rollback), 0);
+        expect([boot.running, boot.next]).toEqual(['Talos-v1.13.8.efi', 'Talos-v1.13.8.efi']);
+        expectExit(await testRack.run([...upgrade, '--retry', 'upgrade/node-1']), 0);
+        expect([...boot.files.values()]).toEqual(['v1.13.8', 'v1.13.9']);
+      },
+      ['node-1', { kind: 'upgrade-panics', times: 1 }],
     ));
 
   it.concurrent('keeps a canary cordoned until it is healthy, and changes no machine if it has rolled back meanwhile', () =>

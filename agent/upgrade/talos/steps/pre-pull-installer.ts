@@ -49,3 +49,14 @@ export function prePullInstaller(
       }),
   });
 }
+
+/** Pulls the installer unless the machine still has it. Talos deletes an unused image after about an hour. */
+export async function ensureInstaller(
+  entry: MachineSpec,
+  deps: { find: FindMachine; talos: ClusterAccess['talos']; target: UpgradeTarget },
+  signal: AbortSignal,
+): Promise<void> {
+  const { check, apply } = prePullInstaller(entry, { ...deps, after: [] });
+  const verdict = await check({ uncertain: false, confirmed: false }, signal);
+  if (verdict.kind === 'todo') await apply?.(verdict.found, signal);
+}

@@ -1,14 +1,25 @@
 import { defineFault } from '../../../../core/fault.ts';
+import type { Journal } from '../../../../core/journal/journal.ts';
 import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import { evaluateGates, type Gate } from '../../../../core/plan/gate.ts';
-import { blocked, defineStep, done, type Step, todo } from '../../../../core/plan/step.ts';
+import {
+  blocked,
+  defineStep,
+  done,
+  type Memory,
+  type Step,
+  type StepHistory,
+  todo,
+} from '../../../../core/plan/step.ts';
 import { minutes } from '../../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../../rack/access/cluster-access.ts';
 import { runsTarget, systemName, systemOf } from '../../../../rack/machines/upgrade-target.ts';
 import { upgradeStepId } from '../../../../rack/memory/machine-history.ts';
-import { type BootEntries, nextBootEntryDiffers, readBootEntries } from '../../../../talos/index.ts';
+import { type BootEntries, hasBootEntries, nextBootEntryDiffers, readBootEntries } from '../../../../talos/index.ts';
 import { forfeitEtcdLeadership } from '../../../disruption/forfeit-leadership.ts';
 import { hasLifecycleApi } from '../release/talos-version.ts';
+import { type PendingImage, pendingImageOf, pendingImageUnknown } from './pending-image.ts';
+import { runInstaller } from './run-installer.ts';
 import { findRebooting, isShuttingDown, recordFallback, type WatchReboot } from './watch-reboot.ts';
 
 const rebootBlocked = defineFault<{ name: string; reason: string }>('agent/boot-held', {
@@ -24,6 +35,8 @@ export interface UpgradeState {
   readonly entries: BootEntries;
   /** An earlier attempt wrote the new image, which has not been booted yet. */
   readonly isWritten: boolean;
+  /** What the step journals when it starts. */
+  readonly memory: Memory;
 }
 
 export interface UpgradeMachineOptions extends WatchReboot {
@@ -31,6 +44,11 @@ export interface UpgradeMachineOptions extends WatchReboot {
   readonly talos: ClusterAccess['talos'];
   /** Records the machine's current boot on its Node, for other computers, before anything is written. */
   readonly markBegun: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
+  /** Whether the Node shows that an upgrade was started during this boot, on any computer. */
+  readonly isMarked: (observation: TalosObservation, signal: AbortSignal) => Promise<boolean>;
+  /** Pulls the installer image unless the machine has it. */
+  readonly pullInstaller: (signal: AbortSignal) => Promise<void>;
+  readonly journal: Pick<Journal, 'append'>;
   readonly gates: readonly Gate<UpgradeState>[];
   /** Evaluated again between writing the image and rebooting, because the installer takes a while. */
   readonly lastGates: readonly Gate<UpgradeState>[];
@@ -41,13 +59,34 @@ export interface UpgradeMachineOptions extends WatchReboot {
 /**
  * Writes the new Talos image next to the running one and reboots at once. An image that is left written could be booted
  * by any power cut, and a second upgrade before that boot can delete the running image. The boot entries show whether
- * an earlier attempt had an effect. A machine that falls back to the previous version is left alone until the operator
+ * an earlier attempt had an effect; with GRUB the journal does. A machine that falls back to the previous version is left alone until the operator
  * has investigated.
  */
 export function upgradeMachine(options: UpgradeMachineOptions): Step {
-  const { entry, target, after, find, talos, gates, lastGates, hasGoneBack, markBegun } = options;
+  const {
+    entry,
+    target,
+    after,
+    find,
+    talos,
+    gates,
+    lastGates,
+    hasGoneBack,
+    markBegun,
+    isMarked,
+    pullInstaller,
+    journal,
+  } = options;
   const { name } = entry;
   const findAfterReboot = findRebooting(options);
+  const isWrittenWithGrub = async (past: StepHistory, observation: TalosObservation, signal: AbortSignal) => {
+    const recorded = pendingImageOf(past.memory, observation);
+    const pending = recorded ?? ((await isMarked(observation, signal)) ? 'unknown' : 'none');
+    // After `--retry` the step is no longer uncertain. A reboot is safe, whatever the installer did.
+    const isRetried = !past.uncertain && past.memory?.['bootMark'] === observation.bootMark;
+    if (pending === 'unknown' && !isRetried) throw pendingImageUnknown({ name });
+    return pending !== 'none';
+  };
   return defineStep<UpgradeState>({
     id: upgradeStepId(name),
     title: `Upgrade ${name} to Talos ${systemName(target)}`,
@@ -66,21 +105,37 @@ export function upgradeMachine(options: UpgradeMachineOptions): Step {
       if (hasBooted || hasGoneBack(name, observation)) throw await recordFallback(options, observation);
       const runs = systemName(systemOf(observation));
       const entries = await talos(entry, (client) => readBootEntries(client, { signal }));
-      // Without boot entries this cannot be detected, and the installer writes the same image again.
-      const isWritten = past.uncertain && nextBootEntryDiffers(entries);
+      // Before 1.13, one call writes and reboots, so no image is left pending.
+      const isJournaled = !hasBootEntries(entries) && hasLifecycleApi(observation.version);
+      const isWritten = isJournaled
+        ? await isWrittenWithGrub(past, observation, signal)
+        : past.uncertain && nextBootEntryDiffers(entries);
+      const memory = {
+        bootMark,
+        runs,
+        version: observation.version,
+        entry: entries.booted ?? '',
+        target: systemName(target),
+        ...(isJournaled ? { image: isWritten ? 'written' : 'none' } : {}),
+      };
       return todo(isWritten ? 'new image written, reboot pending' : `runs ${runs}`, {
-        found: { observation, entries, isWritten },
-        memory: { bootMark, runs, version: observation.version, entry: entries.booted ?? '' },
+        found: { observation, entries, isWritten, memory },
+        memory,
         untouched: true,
       });
     },
     apply: (found, signal) =>
       talos(entry, async (client) => {
-        const { observation, isWritten } = found;
+        const { observation, isWritten, memory } = found;
+        const record = async (image: PendingImage) => {
+          if ('image' in memory)
+            await journal.append({ type: 'step.started', step: upgradeStepId(name), memory: { ...memory, image } });
+        };
         await markBegun(observation, signal);
         const usesLegacyUpgradeApi = !hasLifecycleApi(observation.version);
         if (!isWritten && !usesLegacyUpgradeApi) {
-          await client.lifecycleUpgrade({ image: target.image, from: 'system' }, { signal });
+          await pullInstaller(signal);
+          await runInstaller(client, { image: target.image, record }, signal);
           const answer = await evaluateGates(lastGates, { ...found, isWritten: true }, signal);
           if (answer.kind !== 'pass')
             throw answer.kind === 'stop' ? answer.fault : rebootBlocked({ name, reason: answer.reason });
