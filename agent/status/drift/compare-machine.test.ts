@@ -61,3 +61,22 @@ describe('compareMachine', () => {
     expect(compare({ config: theirs, sent: undefined })[0]?.changedBy).toBe('unknown');
   });
 });
+
+describe('a change of the rack file is not taken for a manual edit', () => {
+  const specWith = (bootTimeout: string) => ({
+    ...healthySpec,
+    patches: { all: [{ inline: `machine: { time: { bootTimeout: ${bootTimeout} } }` }] },
+  });
+  const applied = renderMachineConfig({ spec: specWith('2m'), machine: entry!, secrets, link: 'eno1', installDisk });
+
+  it.each([
+    ['after Talos has re-encoded the value', applied.replace('bootTimeout: 2m', 'bootTimeout: 2m0s'), false],
+    ['if the journal has digests of the literal text', applied, true],
+  ])('%s', (_when, running, isLiteral) => {
+    const values = digestConfig(applied, { minor: 'v1.13', key, isLiteral });
+    const options = { spec: specWith('3m'), secrets, random, sent: { values, replaced: {} } };
+    expect(compareMachine(entry!, { observation, config: running }, options).differences).toMatchObject([
+      { what: 'machine.time.bootTimeout', changedBy: 'rack-file' },
+    ]);
+  });
+});
