@@ -15,7 +15,7 @@ export async function isKubernetesReachable({ cluster, options }: OpenRack): Pro
     const ready = await cluster.kubeAt(entry, (client) => client.readyz(signal)).catch(faultFrom);
     if (typeof ready === 'boolean' || !ready.isTimeout) return ready === true;
     const etcd = await cluster.talos(entry, (client) => client.etcdStatus({ signal })).catch(faultFrom);
-    return 'leader' in etcd && etcd.leader !== undefined;
+    return !('isTimeout' in etcd) && etcd.leader !== undefined;
   };
   const controlPlanes = options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
   return (await Promise.all(controlPlanes.map(mayServe))).includes(true);

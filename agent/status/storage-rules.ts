@@ -33,7 +33,7 @@ export const storageRules: readonly StatusRule[] = [
       const affected = (responseOf(storage) ?? []).filter(({ troubles }) => troubles.length > 0);
       return [
         {
-          machines: [...new Set(affected.flatMap(({ node }) => node ?? []))],
+          machines: [...new Set(affected.map(({ node }) => node))],
           says: `${first}${more.length === 0 ? '' : `; and ${more.length} more`}.`,
           next: rackwright('storage status'),
         },
