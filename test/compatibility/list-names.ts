@@ -6,7 +6,7 @@ import { CliWorld } from '../fakes/cli-world.ts';
 import { cliNames } from './cli-names.ts';
 import { jsonNames } from './json-names.ts';
 import { literalNames } from './literal-names.ts';
-import { openSource } from './open-source.ts';
+import { readSource } from './open-source.ts';
 
 /** Lists the machine-readable names of the checkout at `root`, sorted, one fact per line. */
 export async function listNames(root: string): Promise<readonly string[]> {
@@ -15,12 +15,10 @@ export async function listNames(root: string): Promise<readonly string[]> {
   const cli = await load<{ createProgram: typeof createProgram }>('bin/create-program.ts');
   const ui = await load<{ createMetrics: typeof createMetrics }>('ui/**/create-metrics.ts');
   const { text } = await ui.createMetrics().render();
-  using source = openSource(root);
   const names = [
     ...cliNames(cli.createProgram({ world: new CliWorld(), typed: '', end: () => undefined }, '0')),
     ...[...text.matchAll(/^# TYPE (.*)$/gm)].map(([, nameAndType]) => `metric ${nameAndType}`),
-    ...literalNames(source),
-    ...jsonNames(source),
+    ...readSource(root, (source) => [...literalNames(source), ...jsonNames(source)]),
   ];
   return [...new Set(names)].toSorted();
 }

@@ -8,7 +8,7 @@ export interface SourceModule {
   readonly nodes: readonly Node[];
 }
 
-export interface Source extends Disposable {
+export interface Source {
   readonly modules: readonly SourceModule[];
   readonly checker: Checker;
 }
@@ -27,9 +27,17 @@ export const productFolders = [
 ];
 const notProduct = /\.(test|fixture)\.tsx?$|\/(testing|gen)\//;
 
-/** Parses the product code of the checkout at `root`, without its tests. */
-export function openSource(root: string): Source {
+/** Parses the product code of the checkout at `root`, without its tests. The source is valid only during `read`. */
+export function readSource<Result>(root: string, read: (source: Source) => Result): Result {
   const api = new API({ cwd: root });
+  try {
+    return read(openSource(api, root));
+  } finally {
+    api.close();
+  }
+}
+
+function openSource(api: API, root: string): Source {
   const config = join(root, 'tsconfig.json');
   const project = api.updateSnapshot({ openProjects: [config] }).getProject(config);
   if (project === undefined) throw new Error(`cannot open ${config}`);
@@ -39,7 +47,7 @@ export function openSource(root: string): Source {
     const parsed = isProduct && project.program.getSourceFile(file);
     return parsed ? [{ path, nodes: descendantsOf(parsed) }] : [];
   });
-  return { modules, checker: project.checker, [Symbol.dispose]: () => api.close() };
+  return { modules, checker: project.checker };
 }
 
 /** Returns the node and everything below it. */

@@ -1,3 +1,4 @@
+import { CommanderError } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProgram, leafCommands } from '../../bin/create-program.ts';
 import { CliWorld } from '../fakes/cli-world.ts';
@@ -20,7 +21,8 @@ async function problemsOf(line: string): Promise<readonly string[]> {
   for (const { command } of leafCommands(program)) command.action(() => undefined);
   return program.parseAsync(words, { from: 'user' }).then(
     () => [],
-    (thrown: Error & { readonly exitCode?: number }) => (thrown.exitCode === 0 ? [] : [`${line}: ${thrown.message}`]),
+    (thrown: unknown) =>
+      thrown instanceof CommanderError && thrown.exitCode === 0 ? [] : [`${line}: ${String(thrown)}`],
   );
 }
 
