@@ -8,6 +8,7 @@ export { resolveDigest } from './artifact/resolve-digest.ts';
 export { readFluxManifest } from './plan/read-flux-manifest.ts';
 export { type PlanFile, parsePlanFile } from './plan-file/plan-file.ts';
 export { planMissing } from './plan-file/plan-file-faults.ts';
+export { locateRackFile } from './plan-file/rack-file-reference.ts';
 export { runApply } from './run-apply.ts';
 export { runPlanInstall } from './run-plan-install.ts';
 export { runUp } from './run-up.ts';

@@ -1,13 +1,14 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../core/event.ts';
 import { millis } from '../core/values/millis.ts';
-import type { OpenRack, RackPorts } from '../rack/run/open-rack.ts';
+import type { RackPorts } from '../rack/run/open-rack.ts';
 import { trueRandom } from '../talos/testing/true-random.ts';
 import { MemoryFiles } from '../test/fakes/memory-files.ts';
 import { VirtualClock } from '../test/fakes/virtual-clock.ts';
+import { referToRackFile } from './plan-file/rack-file-reference.ts';
 import { healthySpec } from './preflight/testing/healthy-rack.ts';
 import { type ApplyOptions, runApply } from './run-apply.ts';
-import { rackFileDigest } from './run-plan-install.ts';
 
 describe('apply', () => {
   it.each([
@@ -18,8 +19,9 @@ describe('apply', () => {
     const files = new MemoryFiles();
     const never = new AbortController().signal;
     const events: Event[] = [];
-    const rack = { rackFile: { spec: healthySpec }, directory: '/rack' };
-    const sha256 = await rackFileDigest({ options: rack, ports: { files } } as unknown as OpenRack, '/rack/rack.yaml');
+    const rack = { rackFile: { file: 'rack.yaml', spec: healthySpec }, directory: '/rack' };
+    const planned = { kind: 'InstallPlan', path: '/rack/rack.yaml', spec: healthySpec } as const;
+    await files.writeAtomically(planned.path, readFileSync('examples/three-nodes/rack.yaml', 'utf8'), 0o600);
     const options = {
       ...rack,
       stateDirectory: '/state',
@@ -32,7 +34,8 @@ describe('apply', () => {
       stop: never,
       file: {
         made: '2026-09-11T10:00:00.000Z',
-        rackFile: { path: '/rack/rack.yaml', sha256 },
+        kind: planned.kind,
+        rackFile: await referToRackFile(planned, '/rack/plan.yaml', files),
         overrides: [override],
         facts: {},
         plan: { rack: healthySpec.name, digest: '', machines: [], steps: [] },

@@ -1,3 +1,4 @@
+import { basename, resolve } from 'node:path';
 import type { ExitCode } from '../core/fault.ts';
 import type { PlanView } from '../core/plan/plan-view.ts';
 import { type Millis, renderDuration } from '../core/values/millis.ts';
@@ -14,8 +15,8 @@ import { ensureNoneJoins } from './plan/refuse-install.ts';
 import { comparePlans } from './plan-file/compare-plans.ts';
 import { type PlanFile, stalePlanAge } from './plan-file/plan-file.ts';
 import { factsChanged, planOfOtherRack, rackFileChanged } from './plan-file/plan-file-faults.ts';
+import { isSameRackFile } from './plan-file/rack-file-reference.ts';
 import { ensureOverride } from './preflight/override.ts';
-import { rackFileDigest } from './run-plan-install.ts';
 
 export interface ApplyOptions extends RackOptions {
   readonly approval: Approval;
@@ -58,8 +59,9 @@ function applyJob(options: ApplyOptions): RackJob {
     isFixed: () => true,
     async steps(open) {
       if (spec.name !== file.plan.rack) throw planOfOtherRack({ path, rack: file.plan.rack, other: spec.name });
-      if ((await rackFileDigest(open, file.rackFile.path)) !== file.rackFile.sha256)
-        throw rackFileChanged({ path, rackFile: file.rackFile.path });
+      const rack = { kind: file.kind, path: resolve(options.directory, basename(rackFile.file)), spec };
+      if (!(await isSameRackFile(file.rackFile, rack, open.ports.files)))
+        throw rackFileChanged({ path, rackFile: rackFile.file, isLegacy: file.rackFile.relativePath === undefined });
       overridesOf();
       return unpreparedPlan(open);
     },

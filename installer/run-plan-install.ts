@@ -1,10 +1,7 @@
-import { join, resolve } from 'node:path';
 import type { ExitCode } from '../core/fault.ts';
-import { sha256Hex } from '../core/journal/journal.ts';
 import type { Millis } from '../core/values/millis.ts';
-import { lockFileName } from '../pxe/index.ts';
 import type { Approval } from '../rack/run/approve-plan.ts';
-import type { OpenRack, RackOptions, RackPorts } from '../rack/run/open-rack.ts';
+import type { RackOptions, RackPorts } from '../rack/run/open-rack.ts';
 import { runProposal } from '../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../rack/run/run-on-rack.ts';
 import { fullInstall, unpreparedPlan } from './plan/full-install.ts';
@@ -13,6 +10,7 @@ import { ensureNoneJoins } from './plan/refuse-install.ts';
 import { planChanges } from './plan-file/plan-changes.ts';
 import { factsOf } from './plan-file/plan-facts.ts';
 import { renderPlanFile } from './plan-file/plan-file.ts';
+import { referToRackFile } from './plan-file/rack-file-reference.ts';
 import { parseOverrides } from './preflight/override.ts';
 
 export interface PlanInstallOptions extends RackOptions {
@@ -61,7 +59,11 @@ const planJob = (options: PlanInstallOptions): RackJob => ({
         apiVersion: 'rackwright.dev/v1alpha1',
         kind: 'InstallPlan',
         made: clock.now().toISOString(),
-        rackFile: { path: rackFilePath, sha256: await rackFileDigest(open, rackFilePath) },
+        rackFile: await referToRackFile(
+          { kind: 'InstallPlan', path: rackFilePath, spec: rackFile.spec },
+          planFile,
+          files,
+        ),
         overrides,
         facts: factsOf(rackFile.spec, proposal.rack),
         plan,
@@ -73,15 +75,3 @@ const planJob = (options: PlanInstallOptions): RackJob => ({
     return { ...outcome, next: `rackwright apply ${planFile}` };
   },
 });
-
-/**
- * SHA-256 of the rack file's text, its parsed form with patches, the Flux manifest and the boot asset pins.
- * Fingerprints are excluded, because they are facts of the plan.
- */
-export async function rackFileDigest({ options, ports }: OpenRack, path: string): Promise<string> {
-  const { directory, rackFile } = options;
-  const named = [resolve(directory, rackFile.spec.flux.manifest), join(directory, lockFileName)];
-  const texts = await Promise.all([path, ...named].map(async (one) => (await ports.files.readText(one)) ?? ''));
-  const isKept = (key: string) => key !== 'fingerprint';
-  return sha256Hex(JSON.stringify([texts, rackFile.spec], (key, value: unknown) => (isKept(key) ? value : undefined)));
-}

@@ -1,8 +1,9 @@
+import { basename, resolve } from 'node:path';
 import { defineFault } from '../../core/fault.ts';
-import { sha256Hex } from '../../core/journal/journal.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import type { Clock, Files } from '../../core/ports.ts';
-import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { legacyPlanNote } from '../../installer/plan-file/plan-file-faults.ts';
+import { isSameRackFile, referToRackFile } from '../../installer/plan-file/rack-file-reference.ts';
 import type { RackOptions } from '../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { renderUpgradePlan, type UpgradePlanFile } from './upgrade-plan-file.ts';
@@ -15,9 +16,6 @@ const notAsPlanned = defineFault<{ path: string; changes: readonly string[] }>('
   remedy: () => 'Check that these changes are expected, then create a new plan: rackwright plan upgrade RACK.yaml',
 });
 
-/** Digest of the parsed rack file with its patches. Comments do not affect it. */
-const digestOfSpec = (spec: RackSpec): Promise<string> => sha256Hex(JSON.stringify(spec));
-
 type PlanHook = Pick<RackOptions, 'judgePlan'>;
 
 /** Saves each plan of a run to a file, for `enforceSavedPlan`. `finish` reports the file once all are saved. */
@@ -28,7 +26,7 @@ export function savePlans(
     flags,
   }: { readonly path: string; readonly rackFilePath: string } & Pick<UpgradePlanFile, 'flags'>,
   { rackFile, emit }: Pick<RackOptions, 'rackFile' | 'emit'>,
-  { files, clock }: { readonly files: Pick<Files, 'writeAtomically'>; readonly clock: Pick<Clock, 'now'> },
+  { files, clock }: { readonly files: Pick<Files, 'readText' | 'writeAtomically'>; readonly clock: Pick<Clock, 'now'> },
 ): PlanHook & { readonly finish: (outcome: RunOutcome) => RunOutcome } {
   const plans: PlanView[] = [];
   return {
@@ -37,7 +35,11 @@ export function savePlans(
       const text = await renderUpgradePlan(
         {
           made: clock.now().toISOString(),
-          rackFile: { path: rackFilePath, sha256: await digestOfSpec(rackFile.spec) },
+          rackFile: await referToRackFile(
+            { kind: 'UpgradePlan', path: rackFilePath, spec: rackFile.spec },
+            path,
+            files,
+          ),
           flags,
           plans,
         },
@@ -57,13 +59,18 @@ export function savePlans(
 export function enforceSavedPlan(
   path: string,
   file: UpgradePlanFile,
-  { rackFile }: Pick<RackOptions, 'rackFile'>,
+  { rackFile, directory }: Pick<RackOptions, 'rackFile' | 'directory'>,
+  files: Pick<Files, 'readText'>,
 ): PlanHook {
   const left = [...file.plans];
+  const rack = { kind: file.kind, path: resolve(directory, basename(rackFile.file)), spec: rackFile.spec };
+  const changed = `${rackFile.file} has changed${file.rackFile.relativePath === undefined ? legacyPlanNote : ''}`;
+  let isSame: boolean | undefined;
   return {
     async judgePlan(plan) {
-      const isSame = (await digestOfSpec(rackFile.spec)) === file.rackFile.sha256;
-      const changes = isSame ? changesSince(left.shift(), plan) : [`${file.rackFile.path} has changed`];
+      // Checked once: later parts run from the rack file as it was loaded, even if it is edited meanwhile.
+      isSame ??= await isSameRackFile(file.rackFile, rack, files);
+      const changes = isSame ? changesSince(left.shift(), plan) : [changed];
       if (changes.length > 0) throw notAsPlanned({ path, changes });
     },
   };

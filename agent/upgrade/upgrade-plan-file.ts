@@ -2,7 +2,8 @@ import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import { digestOf } from '../../installer/plan-file/plan-file.ts';
-import { planEdited, planUnreadable } from '../../installer/plan-file/plan-file-faults.ts';
+import { planEdited, planUnreadable, planVersionUnknown } from '../../installer/plan-file/plan-file-faults.ts';
+import { type RackFileReference, rackFileReference } from '../../installer/plan-file/rack-file-reference.ts';
 
 const head = { apiVersion: 'rackwright.dev/v1alpha1', kind: 'UpgradePlan' } as const;
 
@@ -12,8 +13,7 @@ export interface UpgradePlanFile {
   readonly kind: typeof head.kind;
   /** Creation time, ISO 8601. */
   readonly made: string;
-  /** The rack file's absolute path, and the SHA-256 of its parsed content including the files that it references. */
-  readonly rackFile: { readonly path: string; readonly sha256: string };
+  readonly rackFile: RackFileReference;
   /** The flags of the command that was planned. */
   readonly flags: Readonly<Record<string, unknown>>;
   /** One plan per upgrade part, in order. */
@@ -24,7 +24,7 @@ const content = z.strictObject({
   apiVersion: z.literal(head.apiVersion),
   kind: z.literal(head.kind),
   made: z.iso.datetime(),
-  rackFile: z.strictObject({ path: z.string().min(1), sha256: z.string() }),
+  rackFile: rackFileReference,
   flags: z.record(z.string(), z.unknown()),
   plans: z.array(z.looseObject({ rack: z.string(), machines: z.array(z.looseObject({ name: z.string() })) })),
   digest: z.string(),
@@ -42,7 +42,7 @@ export async function renderUpgradePlan(
 
 /**
  * Parses a saved upgrade plan. Returns `undefined` if the text is not an UpgradePlan. Faults:
- * `installer/plan-unreadable`, `installer/plan-edited`.
+ * `installer/plan-unreadable`, `installer/plan-version-unknown`, `installer/plan-edited`.
  */
 export async function parseUpgradePlan(path: string, text: string): Promise<UpgradePlanFile | undefined> {
   let read: unknown;
@@ -52,6 +52,9 @@ export async function parseUpgradePlan(path: string, text: string): Promise<Upgr
     return undefined;
   }
   if ((read as { kind?: unknown } | null)?.kind !== head.kind) return undefined;
+  const { apiVersion: version } = read as { apiVersion?: unknown };
+  if (typeof version === 'string' && version !== head.apiVersion)
+    throw planVersionUnknown({ path, version, known: head.apiVersion });
   const parsed = content.safeParse(read);
   if (!parsed.success) {
     const [issue] = parsed.error.issues;

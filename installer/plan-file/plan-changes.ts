@@ -43,7 +43,10 @@ export async function planChanges(
 }
 
 /** Reads a machine's running config, or returns `undefined` if it is unavailable. */
-async function runningConfig({ secrets, options }: OpenRack, { address }: MachineSpec): Promise<string | undefined> {
+export async function runningConfig(
+  { secrets, options }: OpenRack,
+  { address }: MachineSpec,
+): Promise<string | undefined> {
   const keys = await secrets.keys();
   if (keys === undefined) return undefined;
   const client = connectTalos({ address, keys });

@@ -3,6 +3,9 @@ import { defineFault } from '../../core/fault.ts';
 const untouched = () => 'Nothing was started.';
 const createNewPlan = () => 'Create a new plan: rackwright plan install RACK.yaml';
 
+/** The digest in a plan of 0.1.0 also covers the patches that Rackwright derives from the rack file. */
+export const legacyPlanNote = ', or this release reads it differently from the earlier one that wrote the plan';
+
 export const planMissing = defineFault<{ path: string }>('installer/plan-missing', {
   kind: 'operator',
   exitCode: 4,
@@ -27,7 +30,7 @@ export const planVersionUnknown = defineFault<{ path: string; version: string; k
     title: ({ path, version, known }) =>
       `${path} has the apiVersion ${version}; this version of Rackwright supports ${known}`,
     state: untouched,
-    remedy: createNewPlan,
+    remedy: () => 'Apply it with the release that wrote it, or create a new plan with this one.',
   },
 );
 
@@ -51,13 +54,17 @@ export const planOfOtherRack = defineFault<{ path: string; rack: string; other: 
   },
 );
 
-export const rackFileChanged = defineFault<{ path: string; rackFile: string }>('installer/rack-file-changed', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ path, rackFile }) => `${rackFile} has changed since ${path} was created`,
-  state: untouched,
-  remedy: createNewPlan,
-});
+export const rackFileChanged = defineFault<{ path: string; rackFile: string; isLegacy: boolean }>(
+  'installer/rack-file-changed',
+  {
+    kind: 'operator',
+    exitCode: 3,
+    title: ({ path, rackFile, isLegacy }) =>
+      `${rackFile} has changed since ${path} was created${isLegacy ? legacyPlanNote : ''}`,
+    state: untouched,
+    remedy: createNewPlan,
+  },
+);
 
 export const factsChanged = defineFault<{ path: string; changes: readonly string[] }>('installer/facts-changed', {
   kind: 'operator',

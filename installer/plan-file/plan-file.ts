@@ -6,6 +6,7 @@ import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { Override } from '../preflight/override.ts';
 import type { PlanFacts } from './plan-facts.ts';
 import { planEdited, planUnreadable, planVersionUnknown } from './plan-file-faults.ts';
+import { type RackFileReference, rackFileReference } from './rack-file-reference.ts';
 
 const apiVersion = 'rackwright.dev/v1alpha1';
 const kind = 'InstallPlan';
@@ -16,8 +17,7 @@ export interface PlanFile {
   readonly kind: typeof kind;
   /** Creation time, ISO 8601. */
   readonly made: string;
-  /** The rack file's absolute path, and the SHA-256 of its text and the files that it references. */
-  readonly rackFile: { readonly path: string; readonly sha256: string };
+  readonly rackFile: RackFileReference;
   readonly overrides: readonly Override[];
   readonly facts: PlanFacts;
   readonly plan: PlanView;
@@ -31,7 +31,7 @@ const content = z.strictObject({
   apiVersion: z.literal(apiVersion),
   kind: z.literal(kind),
   made: z.iso.datetime(),
-  rackFile: z.strictObject({ path: z.string().min(1), sha256: z.string() }),
+  rackFile: rackFileReference,
   overrides: z.array(z.strictObject({ check: z.string(), machine: z.string().optional(), reason: z.string() })),
   facts: z.record(z.string(), z.record(z.string(), z.string())),
   plan: z.looseObject({
@@ -75,8 +75,15 @@ export async function parsePlanFile(path: string, text: string): Promise<PlanFil
   return file;
 }
 
-/** Digest of the content, independent of key order and file format. */
-export const digestOf = (file: object): Promise<string> => sha256Hex(JSON.stringify(sorted(file)));
+/**
+ * Digest of the content, independent of key order and file format. It leaves out the rack file's absolute path, except in
+ * plans of 0.1.0 and earlier, which have no relative one.
+ */
+export function digestOf(file: { readonly rackFile: RackFileReference }): Promise<string> {
+  const { rackFile } = file;
+  const covered = rackFile.relativePath === undefined ? file : { ...file, rackFile: { sha256: rackFile.sha256 } };
+  return sha256Hex(JSON.stringify(sorted(covered)));
+}
 
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);

@@ -16,6 +16,7 @@ import type { Proposal } from '../../rack/run/operate.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type DisksToWrite, disksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
 import type { PlannedFacts } from '../gates/planned-facts.ts';
+import { withKnownIssueChanges } from '../plan-file/known-issue-changes.ts';
 import { catalog } from '../preflight/catalog.ts';
 import { checksFailed } from '../preflight/check-faults.ts';
 import type { Override } from '../preflight/override.ts';
@@ -95,7 +96,8 @@ export async function proposeInstall(
   // Machines outside this install keep their recorded settings.
   const isApplied = (path: string) => concerns?.(machineOf(path)?.name ?? '') ?? true;
   const settings = settingsAfter(spec, memory, isApplied);
-  const view = viewProofs(await viewPlan({ spec, rack, disks, checks, blocked }, isDone ? [] : steps), now);
+  const shown = viewProofs(await viewPlan({ spec, rack, disks, checks, blocked }, isDone ? [] : steps), now);
+  const view = await withKnownIssueChanges(shown, open, rack);
   return {
     rack,
     view,

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { enforceSavedPlan, parseUpgradePlan, runUpgrade, type UpgradePlanFile } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
-import { type PlanFile, parsePlanFile, planMissing, runApply } from '../../../installer/index.ts';
+import { locateRackFile, type PlanFile, parsePlanFile, planMissing, runApply } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
 import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
@@ -14,13 +14,20 @@ export interface ApplyFlags extends RackFlags {
   readonly wait?: Millis;
 }
 
-export async function apply(planFile: string, flags: ApplyFlags, { world, typed }: Cli): Promise<ExitCode> {
+export async function apply(
+  planFile: string,
+  rackFile: string | undefined,
+  flags: ApplyFlags,
+  { world, typed }: Cli,
+): Promise<ExitCode> {
   let file: PlanFile | UpgradePlanFile | undefined;
   const rackFileOf = async () => {
     const text = await world.files.readText(resolve(world.workingDirectory, planFile));
     if (text === undefined) throw planMissing({ path: planFile });
     file = (await parseUpgradePlan(planFile, text)) ?? (await parsePlanFile(planFile, text));
-    return file.rackFile.path;
+    return (
+      rackFile ?? locateRackFile(file.rackFile, { planFile, workingDirectory: world.workingDirectory }, world.files)
+    );
   };
   return runRackCommand({ path: rackFileOf, flags, command: typed, readOnly: false }, world, (options, ask) => {
     if (file === undefined) throw new Error('the plan file must be read before the rack is opened');
@@ -28,7 +35,11 @@ export async function apply(planFile: string, flags: ApplyFlags, { world, typed 
       // The stored flags were validated when the plan was written, and the file is unchanged since.
       const planned = { ...file.flags, ...flags } as unknown as UpgradeFlags;
       return runUpgrade(
-        { ...options, ...upgradeOptionsFromFlags(planned, ask), ...enforceSavedPlan(planFile, file, options) },
+        {
+          ...options,
+          ...upgradeOptionsFromFlags(planned, ask),
+          ...enforceSavedPlan(planFile, file, options, world.files),
+        },
         world,
       );
     }

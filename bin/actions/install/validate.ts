@@ -18,7 +18,7 @@ export interface ValidateFlags {
  */
 export const validate = (path: string, { output }: ValidateFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const { rackFile, directory } = await loadRack(path, {}, world);
+    const { rackFile, directory } = await loadRack(path, { needsState: false }, world);
     const { spec } = rackFile;
     const missing: string[] = [];
     for (const name of filesOf(spec))

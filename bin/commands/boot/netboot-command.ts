@@ -14,7 +14,7 @@ export const addNetbootCommand: AddCommand = (program, { world, end }) => {
     .option('--dry-run', 'show what would change; exits with 2 if there are changes')
     .option('--state <directory>', 'state directory (journal)')
     .action(async (first: string, second: string, flags: NetbootFlags) => {
-      const [machine, path] = machineAndRackFile(first, second);
+      const [machine, path] = await machineAndRackFile(first, second, world);
       const { netbootOnce } = await import('../../actions/boot/netboot-once.ts');
       end(await netbootOnce(path, machine, flags, world));
     });

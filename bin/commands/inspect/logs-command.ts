@@ -16,7 +16,7 @@ export const addLogsCommand: AddCommand = (program, { world, end }) => {
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (first: string, second: string, flags: LogsFlags) => {
       const { logs } = await import('../../actions/inspect/logs.ts');
-      end(await logs(...machineAndRackFile(first, second), flags, world));
+      end(await logs(...(await machineAndRackFile(first, second, world)), flags, world));
     });
 };
 

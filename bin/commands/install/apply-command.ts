@@ -9,6 +9,7 @@ export const addApplyCommand: AddCommand = (program, cli) => {
   withServeOptions(withSearchOptions(program.command('apply')))
     .description('Apply a plan file, provided that nothing it depends on has changed')
     .argument('<plan-file>', 'file written by rackwright plan')
+    .argument('[rack-file]', 'path to the rack file (default: the one that the plan refers to)')
     .option('-y, --yes', 'skip the confirmation prompt; data loss still requires --confirm', false)
     .option(
       '--confirm <name>',
@@ -20,8 +21,8 @@ export const addApplyCommand: AddCommand = (program, cli) => {
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .option('--no-tui', 'print plain lines instead of the TUI')
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
-    .action(async (path: string, flags: ApplyFlags) => {
+    .action(async (path: string, rackFile: string | undefined, flags: ApplyFlags) => {
       const { apply } = await import('../../actions/install/apply.ts');
-      cli.end(await apply(path, flags, cli));
+      cli.end(await apply(path, rackFile, flags, cli));
     });
 };

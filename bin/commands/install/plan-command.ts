@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { PlanFlags } from '../../actions/install/plan-install.ts';
 import type { PlanUpgradeFlags } from '../../actions/upgrade/plan-upgrade.ts';
 import type { AddCommand } from '../../session/cli.ts';
@@ -7,10 +7,24 @@ import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 import { upgradeOptions } from '../upgrade/upgrade-options.ts';
 
+/** `-o` selects the output format. A value that is not the name of a format is the plan file, as with `--out`. */
+const formatOrFileOption = (command: Command): Option =>
+  new Option('-o, --output <format>', 'output format; any other value is the same as --out')
+    .choices(['text', 'json'])
+    .default('text')
+    .argParser((value: string, previous: string) => {
+      if (value === 'text' || value === 'json') return value;
+      if (['yaml', 'table', 'wide', 'name', ''].includes(value))
+        throw new InvalidArgumentError('Allowed formats are text and json. For a YAML plan file, use --out NAME.yaml.');
+      command.setOptionValue('out', value);
+      return previous;
+    });
+
 /** `rackwright plan install|upgrade`: shows a plan and saves it for `rackwright apply`. */
 export const addPlanCommand: AddCommand = (program, cli) => {
   const plan: Command = program.command('plan').description('Create a plan and save it to a file');
-  withServeOptions(withSearchOptions(withFingerprintOption(plan.command('install'))))
+  const install: Command = plan.command('install');
+  withServeOptions(withSearchOptions(withFingerprintOption(install)))
     .description('Plan the installation of a rack; exits with 2 if there are changes')
     .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--out <file>', 'plan file, YAML or JSON by extension (default: NAME.plan.json next to the rack file)')
@@ -20,7 +34,7 @@ export const addPlanCommand: AddCommand = (program, cli) => {
       collect,
     )
     .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes)
-    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .addOption(formatOrFileOption(install))
     .option('--no-tui', 'print plain lines instead of the TUI')
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: PlanFlags) => {

@@ -54,7 +54,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     .option('--keep-storage', 'keep the node in LINSTOR because its data disks move to the new machine')
     .option('--override <check=reason>', 'override a failed preflight check, with a reason (repeatable)', collect)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {
-      const [machine, path] = machineAndRackFile(first, second);
+      const [machine, path] = await machineAndRackFile(first, second, cli.world);
       const { nodeReplace } = await import('../../actions/node/node-replace.ts');
       cli.end(await nodeReplace(path, machine, flags, cli));
     });
@@ -63,7 +63,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     .argument('<machine>', 'machine name')
     .argument('[rack-file]', 'path to the rack file, which must still list the machine', defaultRackFile)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {
-      const [machine, path] = machineAndRackFile(first, second);
+      const [machine, path] = await machineAndRackFile(first, second, cli.world);
       const { nodeRemove } = await import('../../actions/node/node-remove.ts');
       cli.end(await nodeRemove(path, machine, flags, cli));
     });
@@ -80,7 +80,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     )
     .option('--state <directory>', 'state directory (journal)')
     .action(async (first: string, second: string, flags: ReleaseFlags) => {
-      const [machine, path] = machineAndRackFile(first, second);
+      const [machine, path] = await machineAndRackFile(first, second, cli.world);
       const { nodeRelease } = await import('../../actions/node/node-release.ts');
       cli.end(await nodeRelease(path, machine, flags, cli.world));
     });

@@ -22,7 +22,7 @@ export const addResetCommand: AddCommand = (program, cli) => {
       false,
     );
   withPlanOptions(command).action(async (first: string, second: string, flags: ResetFlags) => {
-    const [machine, path] = machineAndRackFile(first, second);
+    const [machine, path] = await machineAndRackFile(first, second, cli.world);
     const { reset } = await import('../../actions/node/reset.ts');
     cli.end(await reset(path, machine, flags, cli));
   });

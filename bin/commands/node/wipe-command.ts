@@ -11,7 +11,7 @@ export const addWipeCommand: AddCommand = (program, cli) => {
     .argument('<machine>', 'machine name')
     .argument('[rack-file]', 'path to the rack file', defaultRackFile);
   withPlanOptions(command).action(async (first: string, second: string, flags: WipeFlags) => {
-    const [machine, path] = machineAndRackFile(first, second);
+    const [machine, path] = await machineAndRackFile(first, second, cli.world);
     const { wipe } = await import('../../actions/node/wipe.ts');
     cli.end(await wipe(path, machine, flags, cli));
   });

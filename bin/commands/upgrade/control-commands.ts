@@ -30,8 +30,8 @@ export const addControlCommands: AddCommand = (program, { world, end }) => {
       .argument('<machine>', 'machine name')
       .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .option('--state <directory>', 'state directory (journal)')
-      .action((first: string, second: string, flags: ControlFlags) => {
-        const [machine, path] = machineAndRackFile(first, second);
+      .action(async (first: string, second: string, flags: ControlFlags) => {
+        const [machine, path] = await machineAndRackFile(first, second, world);
         return send(path, name, { ...flags, machine });
       });
   forMachine('lock', 'Exclude a machine from all operations until rackwright unlock').requiredOption(

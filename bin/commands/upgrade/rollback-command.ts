@@ -21,7 +21,7 @@ export const addRollbackCommand: AddCommand = (program, cli) => {
     .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate);
   for (const option of downtimeOptions()) command.addOption(option);
   withPlanOptions(command).action(async (first: string, second: string, flags: RollbackFlags) => {
-    const [machine, path] = machineAndRackFile(first, second);
+    const [machine, path] = await machineAndRackFile(first, second, cli.world);
     const { rollback } = await import('../../actions/upgrade/rollback.ts');
     cli.end(await rollback(path, machine, flags, cli));
   });

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { World } from '../world.ts';
+import { ensureStateFormat } from './state-format.ts';
 import { stateDirectoryOf } from './state-paths.ts';
 
 /**
@@ -7,10 +8,12 @@ import { stateDirectoryOf } from './state-paths.ts';
  * keys are invalid. Throws the faults of `loadRack` if the file has no valid name.
  */
 export async function findState(path: string, flags: { readonly state?: string }, world: World): Promise<string> {
-  return resolve(
+  const directory = resolve(
     world.workingDirectory,
     flags.state ?? stateDirectoryOf(await findName(path, flags, world), world.env),
   );
+  await ensureStateFormat(directory, world.files);
+  return directory;
 }
 
 /**

@@ -9,6 +9,8 @@ import {
   withClassMachines,
 } from '../../../rack/index.ts';
 import { assetCacheOf } from '../paths/cache-paths.ts';
+import { ensureStateFormat } from '../paths/state-format.ts';
+import { ensureStateNotInRootHome } from '../paths/state-in-root-home.ts';
 import { identityPathOf, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
 
@@ -33,7 +35,7 @@ export interface LoadedRack {
  */
 export async function loadRack(
   path: string,
-  flags: { readonly state?: string },
+  flags: { readonly state?: string; readonly needsState?: false },
   { files, env, workingDirectory }: Pick<World, 'files' | 'env' | 'workingDirectory'>,
 ): Promise<LoadedRack> {
   const file = resolve(workingDirectory, path);
@@ -41,7 +43,10 @@ export async function loadRack(
   if (text === undefined) throw rackFileMissing({ file: path });
   const directory = dirname(file);
   const rackFile = await loadRackFile({ file: path, text, directory }, files);
+  if (flags.state === undefined && flags.needsState !== false)
+    await ensureStateNotInRootHome(rackFile.spec.name, { env, files });
   const stateDirectory = resolve(workingDirectory, flags.state ?? stateDirectoryOf(rackFile.spec.name, env));
+  if (flags.needsState !== false) await ensureStateFormat(stateDirectory, files);
   const user = env['RACKWRIGHT_BMC_USER'];
   const password = env['RACKWRIGHT_BMC_PASSWORD'];
   const keyId = env['RACKWRIGHT_BUCKET_KEY_ID'];

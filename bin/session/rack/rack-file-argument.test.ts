@@ -10,9 +10,15 @@ describe('the rack file argument', () => {
     await world.files.writeAtomically('/work/secrets.yaml', 'cluster: {}\n', 0o600);
   });
 
-  it('is accepted after or before the machine', () => {
-    expect(machineAndRackFile('cp-1', 'rack.yaml')).toEqual(['cp-1', 'rack.yaml']);
-    expect(machineAndRackFile('racks/lab', 'cp-1')).toEqual(['cp-1', 'racks/lab']);
+  it('is accepted after or before the machine', async () => {
+    expect(await machineAndRackFile('cp-1', 'rack.yaml', world)).toEqual(['cp-1', 'rack.yaml']);
+    expect(await machineAndRackFile('racks/lab', 'cp-1', world)).toEqual(['cp-1', 'racks/lab']);
+  });
+
+  it.each(['rack.conf', 'lab'])('is recognized in either place when it is called %s', async (name) => {
+    await world.files.writeAtomically(`/work/${name}`, 'kind: Rack\n', 0o644);
+    expect(await machineAndRackFile(name, 'cp-2', world)).toEqual(['cp-2', name]);
+    expect(await machineAndRackFile('cp-2', name, world)).toEqual(['cp-2', name]);
   });
 
   it('is distinguished from another file by its content', async () => {

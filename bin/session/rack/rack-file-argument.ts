@@ -12,11 +12,16 @@ export async function rackFileHere({ files, workingDirectory }: Reading): Promis
 }
 
 /**
- * Accepts a machine and a rack file in either order. The rack file belongs last, but came first in earlier releases. A
- * machine name never looks like a file name.
+ * Accepts a machine and a rack file in either order. The rack file belongs last, but came first in earlier releases. It
+ * is recognized by its name or, failing that, by its `kind`.
  */
-export function machineAndRackFile(first: string, second: string): readonly [machine: string, rackFile: string] {
-  return looksLikePath(first) && !looksLikePath(second) ? [second, first] : [first, second];
+export async function machineAndRackFile(
+  first: string,
+  second: string,
+  reading: Reading,
+): Promise<readonly [machine: string, rackFile: string]> {
+  if (looksLikePath(second)) return [first, second];
+  return looksLikePath(first) ? [second, first] : fileAndRackFile(first, second, reading);
 }
 
 /** Splits arguments into machine names and an optional trailing rack file. */
@@ -27,7 +32,11 @@ export function machinesAndRackFile(
   return last !== undefined && looksLikePath(last) ? [words.slice(0, -1), last] : [words, defaultRackFile];
 }
 
-export const looksLikePath = (text: string) => /\/|\.(ya?ml|json)$/.test(text);
+/** Whether an argument is a rack file rather than a machine. */
+export const namesRackFile = async (text: string, reading: Reading): Promise<boolean> =>
+  looksLikePath(text) || isRackFile(text, reading);
+
+const looksLikePath = (text: string) => /\/|\.(ya?ml|json)$/.test(text);
 
 /** Accepts another file and a rack file in either order. The rack file is recognized by its `kind`. */
 export async function fileAndRackFile(
@@ -41,7 +50,8 @@ export async function fileAndRackFile(
 
 /** Reads only the start of the file, because it may be a bundle of several gigabytes. */
 async function isRackFile(path: string, { files, workingDirectory }: Reading): Promise<boolean> {
-  const file = await files.open(resolve(workingDirectory, path));
+  // A machine may have the name of a folder.
+  const file = await files.open(resolve(workingDirectory, path)).catch((): undefined => undefined);
   if (file === undefined) return false;
   try {
     return /^kind: *['"]?Rack\b/m.test(new TextDecoder().decode(await file.read(0, Math.min(file.sizeBytes, 65_536))));
