@@ -32,7 +32,6 @@ export default {
     onlyIn('kubernetes-client-only-in-cluster', 'node_modules/@kubernetes/', ['cluster']),
     onlyIn('sockets-files-and-processes-only-in-adapters', '^(node:)?(dgram|fs|fs/promises|child_process)$', [
       'bin/adapters',
-      'bin/demo.ts',
       'bin/demo',
     ]),
     { name: 'no-cycles', severity: 'error', from: { pathNot: '^talos/gen/' }, to: { circular: true } },

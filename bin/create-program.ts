@@ -15,6 +15,7 @@ import { addDoctorCommand } from './commands/boot/doctor-command.ts';
 import { addNetbootCommand } from './commands/boot/netboot-command.ts';
 import { addServeCommand } from './commands/boot/serve-command.ts';
 import { addCompletionCommand } from './commands/completion-command.ts';
+import { addDemoCommand } from './commands/demo-command.ts';
 import { renderExamples } from './commands/examples.ts';
 import { addDescribeCommand } from './commands/inspect/describe-command.ts';
 import { addDiffCommand } from './commands/inspect/diff-command.ts';
@@ -51,6 +52,7 @@ import { timeoutOption } from './session/timeout-option.ts';
 /** The function that registers each command, by help heading and command name. */
 const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
   Installation: {
+    demo: addDemoCommand,
     wizard: addWizardCommand,
     discover: addDiscoverCommand,
     init: addInitCommand,

@@ -1,5 +1,8 @@
-import { basename } from 'node:path';
+import { copyFile, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { build, type OutputChunk } from 'rolldown';
+import { readCommit } from './read-commit.ts';
+import { renderNotices } from './render-notices.ts';
 
 /**
  * Modules that are loaded together share one chunk with their dependencies: each extra file adds about 2 ms to startup.
@@ -13,8 +16,11 @@ export const together = [
   { name: 'rack-file', test: /\/bin\/session\/rack\/load-rack\.ts$/ },
 ];
 
-/** Worker thread entry points. The code that opens a thread finds it by this name, next to its own file. */
-const threads = { 'reading-thread': 'bin/tui/reading-thread.ts' };
+/** Worker threads and child processes. The code that starts one finds it by this name, next to its own file. */
+const otherEntries = {
+  'reading-thread': 'bin/tui/reading-thread.ts',
+  'simulated-rackwright': 'bin/demo/simulated-rackwright.ts',
+};
 
 /** Modules that may have side effects on import. All others are dropped when unused. */
 const withSideEffects = /\/node_modules\/(?!@kubernetes\/client-node\/dist\/)/;
@@ -25,14 +31,15 @@ const withSideEffects = /\/node_modules\/(?!@kubernetes\/client-node\/dist\/)/;
  */
 export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Promise<readonly OutputChunk[]> {
   const { output } = await build({
-    input: { [basename(program, '.ts')]: program, ...threads },
+    input: { [basename(program, '.ts')]: program, ...otherEntries },
     platform: 'node',
     // react-devtools-core is only for developing Ink and is never loaded.
     external: ['koffi', 'react-devtools-core'],
-    transform: { define: { 'process.env.NODE_ENV': '"production"' } },
+    transform: { define: { 'process.env.NODE_ENV': '"production"', RACKWRIGHT_COMMIT: JSON.stringify(readCommit()) } },
     treeshake: {
       moduleSideEffects: (id) =>
-        [program, ...Object.values(threads)].some((one) => id.endsWith(one)) || withSideEffects.test(id),
+        [program, ...Object.values(otherEntries)].some((one) => id.replaceAll('\\', '/').endsWith(one)) ||
+        withSideEffects.test(id.replaceAll('\\', '/')),
     },
     logLevel: 'warn',
     write: folder !== undefined,
@@ -46,5 +53,10 @@ export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Pr
       chunkFileNames: ({ name }) => `${basename(name)}-[hash].js`,
     },
   });
-  return output.filter((one) => one.type === 'chunk');
+  const chunks = output.filter((one) => one.type === 'chunk');
+  if (folder !== undefined) {
+    await copyFile('simulator/flux-install.yaml', join(folder, 'flux-install.yaml'));
+    await writeFile(join(folder, 'NOTICES.txt'), renderNotices(chunks.flatMap(({ moduleIds }) => moduleIds)));
+  }
+  return chunks;
 }

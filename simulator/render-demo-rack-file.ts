@@ -61,5 +61,5 @@ export function renderDemoRackFile(options: DemoRackFile): string {
       },
     },
   };
-  return `# The rack of \`npm run demo\`: six simulated machines on the loopback interface.\n${stringify(file)}`;
+  return `# The rack of \`rackwright demo\`: six simulated machines on the loopback interface.\n${stringify(file)}`;
 }

@@ -3,6 +3,7 @@
  */
 export const examples: Readonly<Record<string, readonly string[]>> = {
   up: ['up --dry-run', 'up lab.yaml --wait 60', 'up --yes --confirm cp-1 -o json'],
+  demo: ['demo', 'demo upgrade', 'demo recover', 'demo --keep'],
   status: ['status', 'status lab.yaml -o json', 'status -w'],
   diff: ['diff', 'diff lab.yaml -o json'],
   recover: ['recover --dry-run', 'recover lab.yaml', 'recover --case worker-dead'],

@@ -44,6 +44,9 @@ export function parseLock(text: string, path: string): AssetLock {
   } catch (cause) {
     throw lockBroken({ path, why: 'invalid JSON' }, { cause });
   }
+  const { lockVersion } = (value ?? {}) as { lockVersion?: unknown };
+  if (typeof lockVersion === 'number' && lockVersion > 1)
+    throw lockBroken({ path, why: `it has lockVersion ${lockVersion}, which needs a newer release of Rackwright` });
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data.assets;
   const [issue] = parsed.error.issues;

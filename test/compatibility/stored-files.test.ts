@@ -94,7 +94,7 @@ describe('files stored by 0.1.0', () => {
     expect([await isSame('upgrade.yaml'), await isSame('rack.yaml')]).toEqual([true, false]);
   });
 
-  it('the backup is listed', async () => {
+  it('the backup decrypts and verifies', async () => {
     const { out, exitCode } = await (await unpack('a260d8d')).run('backup', 'list', '-o', 'json');
     expect(exitCode).toBe(0);
     expect(out).toMatch(/demo-etcd-\w+\.db\.age/);

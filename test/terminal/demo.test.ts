@@ -8,7 +8,7 @@ afterEach(() => workstation?.close());
 it('the demo prompts the user, keeps running, and can be explored from a second terminal', async () => {
   workstation = await Workstation.open('demo');
   const one = await workstation.terminal('one');
-  await one.runs(`'${process.execPath}' '${resolve('dist/bin/demo.js')}' --keep`);
+  await one.runs(`'${process.execPath}' '${resolve('dist/bin/rackwright.js')}' demo --keep`);
   await one.shows(/This destroys data on node-3\. Type its name/);
   await one.types('node-3');
   await one.shows(/pool data[^]*y\/N/);

@@ -4,7 +4,9 @@ import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 
 it('killing the demo also stops its command', async () => {
-  const demo = spawn(process.execPath, [resolve('dist/bin/demo.js')], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const demo = spawn(process.execPath, [resolve('dist/bin/rackwright.js'), 'demo'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const [said] = (await once(demo.stdout, 'data')) as [Buffer];
   expect(said.toString()).toContain('rackwright up rack.yaml');
   demo.kill('SIGKILL');
