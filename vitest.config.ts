@@ -26,6 +26,7 @@ export default defineConfig({
       onRacks(suite('attack', ['test/attack/**/*.test.ts'], 300_000)),
       suite('interop', ['test/interop/**/*.test.ts'], 60_000),
       suite('terminal', ['test/terminal/**/*.test.ts'], 400_000),
+      suite('packages', ['test/packages/**/*.test.ts'], 600_000),
       suite('firmware', ['test/firmware/**/*.test.ts'], 300_000),
       suite('kernel', ['test/kernel/**/*.test.ts'], 300_000, 600_000),
       // A peer is built in the hook that first needs it.

@@ -31,6 +31,7 @@ import { addSchemaCommand } from './commands/install/schema-command.ts';
 import { addUpCommand } from './commands/install/up-command.ts';
 import { addValidateCommand } from './commands/install/validate-command.ts';
 import { addWizardCommand } from './commands/install/wizard-command.ts';
+import { addNodeAgentCommand } from './commands/node/node-agent-command.ts';
 import { addNodeCommand } from './commands/node/node-command.ts';
 import { addRecoverCommand } from './commands/node/recover-command.ts';
 import { addResetCommand } from './commands/node/reset-command.ts';
@@ -95,6 +96,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
   },
   'Storage, platform and tenants': {
     storage: addStorageCommand,
+    'node-agent': addNodeAgentCommand,
     platform: addPlatformCommand,
     tenant: addTenantCommand,
     service: addServiceCommand,

@@ -10,6 +10,8 @@ import { readHost } from './adapters/host/read-host.ts';
 import type { World } from './session/world.ts';
 
 const caller = findSudoUser(process.env, process.getuid?.());
+/** Under sudo, state, secrets and configs are in the invoking user's home. Windows does not set HOME. */
+const home = caller?.home ?? (process.platform === 'win32' ? process.getBuiltinModule('node:os').homedir() : undefined);
 
 /** The production adapters. Those that few commands use are loaded lazily. */
 export const nodeWorld: World = {
@@ -28,8 +30,7 @@ export const nodeWorld: World = {
     (await import('./adapters/host/run-program.ts')).runProgramFor(caller)(call, signal),
   largeFiles: largeFilesFor(caller),
   inScratchFolder: async (use) => (await import('./adapters/files/temp-directory.ts')).tempDirectoryFor(caller)(use),
-  // Under sudo, look for state, secrets and configs in the invoking user's home.
-  env: caller === undefined ? process.env : { ...process.env, HOME: caller.home },
+  env: home === undefined ? process.env : { ...process.env, HOME: home },
   workingDirectory: process.cwd(),
   talk: {},
   // Getters, because Node creates each stream on first use, which takes longer than many commands do.

@@ -56,7 +56,7 @@ export async function bundle(folder?: string, program = 'bin/rackwright.ts'): Pr
   const chunks = output.filter((one) => one.type === 'chunk');
   if (folder !== undefined) {
     await copyFile('simulator/flux-install.yaml', join(folder, 'flux-install.yaml'));
-    await writeFile(join(folder, 'NOTICES.txt'), renderNotices(chunks.flatMap(({ moduleIds }) => moduleIds)));
+    await writeFile(join(folder, 'NOTICES.txt'), renderNotices(chunks));
   }
   return chunks;
 }

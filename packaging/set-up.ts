@@ -3,6 +3,7 @@ import { chmod, copyFile, cp, lstat, mkdir, readdir, rename, rm, writeFile } fro
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { bundle } from './bundle.ts';
+import { makeWorldReadable } from './make-world-readable.ts';
 
 export interface SetUp {
   /** The command is installed as `PREFIX/bin/rackwright`, its files under `PREFIX/lib/rackwright`. */
@@ -52,14 +53,6 @@ const quote = (path: string) => `'${path.replaceAll("'", `'\\''`)}'`;
 async function packagesOfKoffi(): Promise<readonly string[]> {
   const binaries = await readdir('node_modules/@koromix').catch((): string[] => []);
   return binaries.length === 0 ? [] : ['koffi', ...binaries.map((name) => `@koromix/${name}`)];
-}
-
-/** Makes a tree world-readable, regardless of the installing user's umask. */
-async function makeWorldReadable(path: string): Promise<void> {
-  const stats = await lstat(path);
-  if (stats.isSymbolicLink()) return;
-  await chmod(path, stats.isDirectory() || (stats.mode & 0o100) !== 0 ? 0o755 : 0o644);
-  if (stats.isDirectory()) for (const name of await readdir(path)) await makeWorldReadable(join(path, name));
 }
 
 /** Removes all builds except this one and the previous one, which a running process may still load from. */

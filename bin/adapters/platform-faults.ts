@@ -117,3 +117,10 @@ export const certificateUntrusted = defineFault<{ url: string; shown: string; wa
       `Compare this fingerprint with the one in the BMC web interface. If they match, pin it in the rack file: bmc.certificate: '${shown}'`,
   },
 );
+
+export const needsLinux = defineFault<{ platform: string }>('platform/needs-linux', {
+  kind: 'operator',
+  title: ({ platform }) => `Serving network boots needs Linux, but this computer runs ${platform}`,
+  state: () => 'No boot request was answered.',
+  remedy: () => 'Run this command on a Linux computer or virtual machine that is attached to the provisioning network.',
+});

@@ -21,6 +21,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'backup login': ['backup login --key-id AKIDEXAMPLE --secret-file bucket.txt'],
   certs: ['certs', 'certs --warn-days 60 -o json'],
   'storage apply': ['storage apply --dry-run', 'storage apply lab.yaml --machine worker-1'],
+  'node-agent push': ['node-agent push', 'node-agent push lab.yaml --insecure'],
   'storage wipe': ['storage wipe --dry-run', 'storage wipe lab.yaml --machine worker-1'],
   'storage repair': ['storage repair --dry-run', 'storage repair lab.yaml --give-up worker-1/data'],
   'storage disks': ['storage disks', 'storage disks lab.yaml --machine worker-1 -o json'],

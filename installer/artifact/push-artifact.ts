@@ -3,7 +3,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { OpenHttp } from '../../core/ports.ts';
 import { anyManifest } from '../preflight/probes/probe-image.ts';
 import { connectRegistry, type RegistryRequest, type RegistryTarget, registryRefused } from './connect-registry.ts';
-import { digestOf, type OciArtifact } from './encode-artifact.ts';
+import { type ArtifactPart, digestOf, type OciArtifact } from './encode-artifact.ts';
 
 const pushRemovesFiles = defineFault<{ at: string; lost: readonly string[] }>('installer/push-takes-away', {
   kind: 'operator',
@@ -40,20 +40,23 @@ export async function pushArtifact(
     const lost = (await pathsIn(before.bytes, request)).filter((path) => !paths.includes(path));
     if (lost.length > 0) throw pushRemovesFiles({ at: `${options.url}:${options.tag}`, lost });
   }
-  for (const { digest, bytes } of [config, layer]) {
-    const { location } = await request({ method: 'POST', url: 'blobs/uploads/' }, [202]);
-    const upload = `${location}${location.includes('?') ? '&' : '?'}digest=${digest}`;
-    await request(
-      { method: 'PUT', url: upload, headers: { 'content-type': 'application/octet-stream' }, bytes },
-      [201],
-    );
-  }
+  for (const blob of [config, layer]) await pushBlob(blob, request);
   await request({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
   if (digestOf((await readTag()).bytes) === manifest.digest) return 'pushed';
   throw registryRefused({
     url: options.url,
     why: `the push was accepted, but the tag ${options.tag} does not point to it`,
   });
+}
+
+/** Uploads a blob in one request. */
+export async function pushBlob(
+  { digest, bytes }: Pick<ArtifactPart, 'digest' | 'bytes'>,
+  request: RegistryRequest,
+): Promise<void> {
+  const { location } = await request({ method: 'POST', url: 'blobs/uploads/' }, [202]);
+  const upload = `${location}${location.includes('?') ? '&' : '?'}digest=${digest}`;
+  await request({ method: 'PUT', url: upload, headers: { 'content-type': 'application/octet-stream' }, bytes }, [201]);
 }
 
 /** Lists the paths in a pushed artifact. Those of another tool's artifact are unknown, so all of it counts as lost. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { ImageAnswer } from './probes/probes.ts';
 import { rackChecks } from './rack-checks.ts';
 import { mac, observationOf, rackSubject } from './testing/healthy-rack.ts';
 
@@ -24,6 +25,10 @@ const dns = (answer: { kind: 'silent' } | { kind: 'knows-not' } | { kind: 'wildc
 });
 const image = (answer: NonNullable<NonNullable<Change['probes']>['image']>['answer']): Change => ({
   probes: { image: { reference: 'r/x:v1', answer } },
+});
+const agent = (nodeAgent: ImageAnswer, storage?: RackSpec['storage']): Change => ({
+  spec: (spec) => ({ ...spec, nodeAgent: 'r/agent:1', storage }),
+  probes: { nodeAgent },
 });
 /** Probe results with the operating system's status and one NTP server's offset in milliseconds. */
 const ownClock = (isSynchronized: boolean | undefined, aheadOfServer?: number): Change => ({
@@ -99,6 +104,11 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, Re
     /does not have r\/x:v1: r answers 404/,
   ],
   ['installer-image', 'unknown', image({ kind: 'unasked', why: 'no route' }), /no route/],
+  ['node-agent-image', 'pass', {}, /does not need/],
+  ['node-agent-image', 'pass', agent({ kind: 'there' }), /exists/],
+  ['node-agent-image', 'fail', agent({ kind: 'missing', says: '404' }, { driver: 'local' }), /does not have r\/agent/],
+  ['node-agent-image', 'unknown', agent({ kind: 'missing', says: '404' }), /does not have r\/agent/],
+  ['node-agent-image', 'unknown', agent({ kind: 'unasked', why: 'no route' }, { driver: 'local' }), /no route/],
   ['network-between', 'pass', { spec: first(1) }, /one machine/],
   [
     'network-between',

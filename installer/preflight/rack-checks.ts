@@ -11,6 +11,7 @@ import { plural } from '../../core/values/plural.ts';
 import { resolveMachine } from '../../rack/machines/matching/resolve-machines.ts';
 import { fail, pass, type RackCheck, type RackSubject, unknown } from './check.ts';
 import { localClockCheck } from './local-clock-check.ts';
+import { nodeAgentCheck } from './node-agent-check.ts';
 
 /** Preflight checks of the whole rack. */
 export const rackChecks: readonly RackCheck[] = [
@@ -171,6 +172,7 @@ export const rackChecks: readonly RackCheck[] = [
       return pass(`${reference} exists${answer.digest === undefined ? '' : ` with the digest ${answer.digest}`}.`);
     },
   },
+  nodeAgentCheck,
   {
     id: 'network-between',
     title: 'the machines are on one network',

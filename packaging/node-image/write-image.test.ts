@@ -18,7 +18,15 @@ async function imageOf(name: string): Promise<string> {
   const root = join(folder, `${name}-root`);
   await mkdir(root);
   await writeFile(join(root, 'program'), 'words');
-  const facts = { root, entrypoint: ['/program'], architecture: 'amd64', labels: {}, tag: '1.0.0' };
+  const facts = {
+    roots: new Map([
+      ['amd64', root],
+      ['arm64', root],
+    ]),
+    entrypoint: ['/program'],
+    labels: {},
+    tag: '1.0.0',
+  };
   return writeImage(join(folder, name), facts);
 }
 
@@ -30,7 +38,12 @@ it('addresses each blob by its content and builds reproducibly', async () => {
   const read = (of: string) => readFile(join(blobs, of.replace('sha256:', '')));
   for (const name of await readdir(blobs)) expect(sha256(await read(name))).toBe(`sha256:${name}`);
   type Part = { digest: string; size: number };
-  const manifest = JSON.parse(String(await read(digest))) as { config: Part; layers: [Part] };
+  const index = JSON.parse(String(await read(digest))) as { manifests: [Part] };
+  expect(index.manifests).toMatchObject([
+    { platform: { architecture: 'amd64' } },
+    { platform: { architecture: 'arm64' } },
+  ]);
+  const manifest = JSON.parse(String(await read(index.manifests[0].digest))) as { config: Part; layers: [Part] };
   const config = JSON.parse(String(await read(manifest.config.digest))) as { rootfs: { diff_ids: string[] } };
   const layer = await read(manifest.layers[0].digest);
   expect(layer.length).toBe(manifest.layers[0].size);

@@ -9,11 +9,9 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 
 export interface ImageFacts {
-  /** The directory that becomes the image's root filesystem. */
-  readonly root: string;
+  /** The directory that becomes the root filesystem, by OCI architecture name such as `amd64`. */
+  readonly roots: ReadonlyMap<string, string>;
   readonly entrypoint: readonly string[];
-  /** The OCI architecture name, such as `amd64`. */
-  readonly architecture: string;
   readonly labels: Readonly<Record<string, string>>;
   /** The reference name in `index.json`. */
   readonly tag: string;
@@ -31,12 +29,22 @@ const types = {
   index: 'application/vnd.oci.image.index.v1+json',
 };
 
+/** Makes GNU tar record nothing about the host or the time of the build. */
+export const reproducibleTarOptions = [
+  '--sort=name',
+  '--mtime=@0',
+  '--owner=0',
+  '--group=0',
+  '--numeric-owner',
+  '--format=gnu',
+];
+
 /**
- * Writes a directory as a single-layer image in the OCI 1.1 layout, which tools such as skopeo and crane can push. The
- * same content gives the same digest on every host. Returns the manifest digest.
+ * Writes an index of one single-layer image per architecture, in the OCI 1.1 layout. The same content gives the same
+ * digest on every host. Returns the digest of the index.
  */
 export async function writeImage(folder: string, facts: ImageFacts): Promise<string> {
-  const { root, entrypoint, architecture, labels, tag } = facts;
+  const { roots, entrypoint, labels, tag } = facts;
   const blobs = join(folder, 'blobs', 'sha256');
   await rm(folder, { recursive: true, force: true });
   await mkdir(blobs, { recursive: true });
@@ -47,39 +55,34 @@ export async function writeImage(folder: string, facts: ImageFacts): Promise<str
     return { mediaType: type, digest: `sha256:${digest}`, size: Buffer.byteLength(text) };
   };
 
-  const { layer, content } = await writeLayer(root, blobs);
-  const config = await put(types.config, {
-    ...{ architecture, os: 'linux', created: '1970-01-01T00:00:00Z' },
-    config: { Entrypoint: entrypoint, Env: ['PATH=/usr/sbin:/usr/bin', 'TZ=UTC'], Labels: labels },
-    rootfs: { type: 'layers', diff_ids: [`sha256:${content}`] },
-  });
-  const manifest = await put(types.manifest, {
-    ...{ schemaVersion: 2, mediaType: types.manifest, config },
-    layers: [{ mediaType: types.layer, digest: `sha256:${layer.digest}`, size: layer.size }],
-  });
-  const named = {
-    ...manifest,
-    platform: { architecture, os: 'linux' },
-    annotations: { 'org.opencontainers.image.ref.name': tag },
-  };
+  const manifests: object[] = [];
+  for (const [architecture, root] of roots) {
+    const { layer, content } = await writeLayer(root, blobs);
+    const platform = { architecture, os: 'linux' };
+    const config = await put(types.config, {
+      ...platform,
+      created: '1970-01-01T00:00:00Z',
+      config: { Entrypoint: entrypoint, Env: ['PATH=/usr/sbin:/usr/bin', 'TZ=UTC'], Labels: labels },
+      rootfs: { type: 'layers', diff_ids: [`sha256:${content}`] },
+    });
+    const layers = [{ mediaType: types.layer, digest: `sha256:${layer.digest}`, size: layer.size }];
+    const manifest = await put(types.manifest, { schemaVersion: 2, mediaType: types.manifest, config, layers });
+    manifests.push({ ...manifest, platform });
+  }
+  const index = await put(types.index, { schemaVersion: 2, mediaType: types.index, manifests });
+  const named = { ...index, annotations: { 'org.opencontainers.image.ref.name': tag } };
   await writeFile(join(folder, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
-  const index = { schemaVersion: 2, mediaType: types.index, manifests: [named] };
-  await writeFile(join(folder, 'index.json'), JSON.stringify(index));
-  return manifest.digest;
+  await writeFile(
+    join(folder, 'index.json'),
+    JSON.stringify({ schemaVersion: 2, mediaType: types.index, manifests: [named] }),
+  );
+  return index.digest;
 }
 
 /** Writes the layer. `layer` is the digest of the compressed archive, `content` that of the uncompressed one. */
 async function writeLayer(root: string, blobs: string): Promise<{ readonly layer: Blob; readonly content: string }> {
-  const reproducibleOptions = [
-    '--sort=name',
-    '--mtime=@0',
-    '--owner=0',
-    '--group=0',
-    '--numeric-owner',
-    '--format=gnu',
-  ];
   // The image also runs as the user `nobody`, so files must be readable regardless of the builder's umask.
-  const tar = spawn('tar', ['-c', ...reproducibleOptions, '--mode=a+rX', '-C', root, '.'], {
+  const tar = spawn('tar', ['-c', ...reproducibleTarOptions, '--mode=a+rX', '-C', root, '.'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const exited = once(tar, 'close');

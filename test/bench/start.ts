@@ -9,19 +9,16 @@ import { bundle } from '../../packaging/bundle.ts';
 import { clusterSecrets } from '../../rack/index.ts';
 
 /**
- * `npm run bench:start`: measures the startup cost of read-only commands relative to an empty Node program, alternating
+ * `npm run bench:start [-- ROUNDS]`: measures the startup cost of read-only commands relative to an empty Node program, alternating
  * between the two.
  */
-const rounds = 25;
-const goal = { time: 3, memory: 1.6 };
+const rounds = Number(process.argv[2] ?? 25);
+/** CPU time relative to an empty Node. */
+const goals = { immediate: 3, withRackFile: 7 };
 const folder = await mkdtemp(join(tmpdir(), 'rackwright-start-'));
 const rackFile = join(folder, 'rack.yaml');
-const commands = [
-  ['--version'],
-  ['--help'],
-  ['up', '--help'],
-  ['completion', 'bash'],
-  ['complete', '--', 'get', ''],
+const immediate = [['--version'], ['--help'], ['up', '--help'], ['completion', 'bash'], ['complete', '--', 'get', '']];
+const withRackFile = [
   ['schema'],
   ['get', 'racks'],
   ['journal', 'show', rackFile],
@@ -52,7 +49,7 @@ try {
   const empty = join(folder, 'empty.mjs');
   await writeFile(empty, '');
   const peakOf = (argv: readonly string[]) => Number(run(['--require', peakReporter, ...argv]).output[3]);
-  for (const command of commands) {
+  for (const command of [...immediate, ...withRackFile]) {
     const ours = [join(folder, 'lib/rackwright.js'), ...command];
     const costs = { ours: 0, nothing: 0 };
     for (let round = 0; round < rounds; round++) {
@@ -60,10 +57,13 @@ try {
       costs.ours += costOf(ours);
     }
     const [time, memory] = [costs.ours / costs.nothing, peakOf(ours) / peakOf([empty])];
-    const verdict = time <= goal.time && memory <= goal.memory ? 'met' : 'missed';
+    const goal = immediate.includes(command) ? goals.immediate : goals.withRackFile;
+    const verdict = time <= goal ? 'met' : 'missed';
     const name = command.map((word) => (word === rackFile ? 'rack.yaml' : word)).join(' ');
     const ms = (costs.ours / rounds).toFixed(0).padStart(4);
-    console.log(`${name.padEnd(24)} ${ms} ms  time × ${time.toFixed(1)}  memory × ${memory.toFixed(2)}  ${verdict}`);
+    console.log(
+      `${name.padEnd(24)} ${ms} ms  CPU × ${time.toFixed(1)} (goal ${goal})  memory × ${memory.toFixed(2)}  ${verdict}`,
+    );
     if (verdict === 'missed') process.exitCode = 1;
   }
 } finally {

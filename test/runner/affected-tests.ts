@@ -3,6 +3,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^(pxe|rack\/boots|bin\/adapters\/sockets)\//, /^test\/(firmware\/|interop\/(boot|dhcp|doctor)|attack\/floods)/],
   [/^(pxe\/power|rack\/power|agent\/power)\//, /^test\/.*(bmc|power)/],
   [/^(node-agent|packaging\/node-image)\//, /^test\/kernel\//],
+  [/^(packaging|bin\/demo)\/|^bin\/rackwright\.ts$|push-image|node-agent-push/, /^test\/packages\//],
   [/^talos\//, /^test\/(attack\/|peers\/([^/]*(config|oracle|talos|validation|document|schematic)[^/]*)$)/],
   [/^(ui|bin\/tui)\//, /^test\/terminal\//],
   [/^bin\/(commands|completion)\//, /^test\/(interop\/completion|terminal\/first-rack)/],

@@ -89,6 +89,22 @@ export const suites: readonly Suite[] = [
     ],
   },
   {
+    name: 'packages',
+    proves: 'the npm tarball, a git URL, the archive, the .deb and the images install and run outside the checkout',
+    lane: 'host',
+    workers: 1,
+    limitMinutes: 15,
+    needs: [
+      root,
+      binary('git', 'git'),
+      binary('ip', 'iproute2'),
+      binary('setpriv', 'util-linux'),
+      binary('docker-registry', 'docker-registry'),
+      binary('apt-get', 'Debian, for the packages in the images'),
+      binary('dpkg-deb', 'dpkg'),
+    ],
+  },
+  {
     name: 'kernel',
     proves: 'the node agent with real LVM, md, LUKS, SMART and DRBD in a QEMU guest',
     lane: 'host',

@@ -52,7 +52,7 @@ const noNodeAgent = defineFault<{ rack: string }>('agent/no-node-agent', {
   exitCode: 4,
   title: ({ rack }) => `This operation needs the node agent, but the rack file of ${rack} sets no nodeAgent image`,
   state: () => 'Nothing was started on any machine.',
-  remedy: () => 'Build the image with npm run package, push it to your registry, and set nodeAgent to its name.',
+  remedy: () => 'Set nodeAgent to an image name in your registry, then run: rackwright node-agent push',
 });
 
 const agentFailed = defineFault<{ node: string; why: string }>('agent/node-agent-failed', {

@@ -15,6 +15,8 @@ export async function ensureOwnFolder(
   directory: string,
   { uid: ownUid }: Pick<SudoUser, 'uid'> = { uid: process.getuid?.() ?? 0 },
 ): Promise<void> {
+  // Windows has access lists, which the mode does not show.
+  if (process.platform === 'win32') return;
   const realPath = await realpath(directory);
   const { uid, mode } = await stat(realPath);
   // Root skips the owner check: in a container, mounted directories often belong to another user.

@@ -6,6 +6,7 @@ import type { SudoUser } from '../host/find-sudo-user.ts';
 import { chownToCaller, inPinnedDirectory, noFollowFlag } from '../host/sudo-file-access.ts';
 import { errorCodeOf } from '../system-error.ts';
 import { withFileFaults } from './file-faults.ts';
+import { flushDirectory } from './flush-directory.ts';
 import { readableFile } from './node-files.ts';
 import { openFile } from './open-file.ts';
 import { throwawayCipher } from './throwaway-cipher.ts';
@@ -40,12 +41,7 @@ export const largeFilesFor = (caller?: SudoUser): LargeFiles => ({
       inPinnedDirectory(caller, from, (source) =>
         inPinnedDirectory(caller, to, async (target) => {
           await rename(source, target);
-          const folder = await open(dirname(target), 'r');
-          try {
-            await folder.sync();
-          } finally {
-            await folder.close();
-          }
+          await flushDirectory(dirname(target));
         }),
       ),
     ),

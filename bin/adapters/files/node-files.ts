@@ -13,10 +13,14 @@ import {
 import { errorCodeOf } from '../system-error.ts';
 import { ensureOwnFolder } from './ensure-own-folder.ts';
 import { withFileFaults, withLogFaults } from './file-faults.ts';
+import { flushDirectory } from './flush-directory.ts';
 import { openFile } from './open-file.ts';
 
 /** Read size when streaming a file. */
 const streamChunkBytes = 256 * 1024;
+
+/** Windows has access lists instead, and reports the owner's bits for the group and others too. */
+const permissionBits = (): number => (process.platform === 'win32' ? 0o700 : 0o777);
 
 const appendFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
@@ -50,7 +54,8 @@ export const filesFor = (caller?: SudoUser): Files => ({
       }),
     ),
 
-  mode: (path) => withFileFaults(path, 'inspected', () => unlessMissing(async () => (await stat(path)).mode & 0o777)),
+  mode: (path) =>
+    withFileFaults(path, 'inspected', () => unlessMissing(async () => (await stat(path)).mode & permissionBits())),
 
   makeDirectory: (path, mode) =>
     withFileFaults(path, 'created', async () => {
@@ -82,7 +87,7 @@ export const filesFor = (caller?: SudoUser): Files => ({
         const { handle, isNew } = await openToAppend(caller, place, durableAppendFlags);
         if (isNew) await flushDirectory(dirname(place));
         return {
-          appendDurably: (text) => withLogFaults(path, 'written', () => handle.appendFile(text)),
+          appendDurably: (text) => withLogFaults(path, 'written', () => appendFlushed(handle, text)),
           close: () => handle.close(),
         };
       }),
@@ -129,6 +134,12 @@ export const filesFor = (caller?: SudoUser): Files => ({
 /** File access as the user that runs this process. */
 export const nodeFiles: Files = filesFor();
 
+/** Windows has no O_DSYNC. */
+async function appendFlushed(handle: FileHandle, text: string): Promise<void> {
+  await handle.appendFile(text);
+  if (process.platform === 'win32') await handle.datasync();
+}
+
 async function openToAppend(caller: SudoUser | undefined, place: string, flags: number) {
   const isNew = (await unlessMissing(() => stat(place))) === undefined;
   const handle = await openFile(place, flags | noFollowFlag(caller), 0o600);
@@ -172,16 +183,6 @@ export function readableFile(
     },
     close: () => handle.close(),
   };
-}
-
-/** Syncs a directory. A new entry survives a power failure only after this. */
-async function flushDirectory(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }
 
 async function unlessMissing<T>(effect: () => Promise<T>): Promise<T | undefined> {

@@ -9,7 +9,7 @@ export interface SudoUser {
 
 /**
  * Finds the invoking user from SUDO_UID and /etc/passwd (sudo(8), passwd(5)). `undefined` without sudo, or if root
- * invoked it.
+ * invoked it, or on another system than Linux.
  */
 export function findSudoUser(
   env: Readonly<Record<string, string | undefined>>,
@@ -17,7 +17,7 @@ export function findSudoUser(
   passwd: () => string = () => readFileSync('/etc/passwd', 'utf8'),
 ): SudoUser | undefined {
   const uid = env['SUDO_UID'] ?? '';
-  if (ownUid !== 0 || !/^[1-9]\d*$/.test(uid)) return undefined;
+  if (process.platform !== 'linux' || ownUid !== 0 || !/^[1-9]\d*$/.test(uid)) return undefined;
   const [, , , gid, , home] =
     passwd()
       .split('\n')

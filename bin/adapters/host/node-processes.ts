@@ -16,16 +16,21 @@ export const nodeProcesses: Processes = {
   async hasEnded(name) {
     const [, boot, space, pid, startTime] = processIdPattern.exec(name) ?? [];
     if (pid === undefined || `${boot}-${space}` !== (await readPidScope())) return false;
-    try {
-      process.kill(Number(pid), 0);
-    } catch (thrown) {
-      if (errorCodeOf(thrown) === 'ESRCH') return true;
-    }
+    if (hasExited(Number(pid))) return true;
     // Other users' processes may be hidden, so a missing start time does not prove an exit.
     const startTimeNow = await readStartTime(Number(pid));
     return startTimeNow !== undefined && startTimeNow !== startTime;
   },
 };
+
+function hasExited(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (thrown) {
+    return errorCodeOf(thrown) === 'ESRCH';
+  }
+}
 
 async function readPidScope(): Promise<string | undefined> {
   const [boot, space] = [await readBootId(), await readlink('/proc/self/ns/pid').catch(() => '')];
@@ -35,8 +40,10 @@ async function readPidScope(): Promise<string | undefined> {
 
 /**
  * Returns a process's start time in ticks since boot (field 22 of /proc/PID/stat), or `undefined` if it is not running.
+ * Other systems than Linux give `0` for any running process.
  */
 export async function readStartTime(pid: number): Promise<string | undefined> {
+  if (process.platform !== 'linux') return hasExited(pid) ? undefined : '0';
   const text = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => undefined);
   // The second field is the command in parentheses, which may itself contain spaces and parentheses.
   const [state, ...rest] = text?.slice(text.lastIndexOf(')') + 2).split(' ') ?? [];

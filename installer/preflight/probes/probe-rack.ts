@@ -85,7 +85,7 @@ async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<
     findAddressHolder(address, { ...ports, ...more, interfaceName: network.interface, expected }, signal);
   // A machine that is unreachable or back in maintenance mode may have held the VIP until a moment ago.
   const members = [...rack.machines.values()].filter(({ talos }) => talos?.mode === 'configured');
-  const [vip, gateway, ownClock, answer, dns] = await Promise.all([
+  const [vip, gateway, ownClock, answer, nodeAgent, dns] = await Promise.all([
     holderOf(
       network.vip,
       members.flatMap(({ macs }) => macs),
@@ -93,6 +93,7 @@ async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<
     network.gateway === undefined ? undefined : holderOf(network.gateway, [], { memory: shortStaleArpTime }),
     probeLocalClock(spec, ports, signal),
     probeImage(reference, registries, ports.askHttp, signal),
+    spec.nodeAgent === undefined ? undefined : probeImage(spec.nodeAgent, registries, ports.askHttp, signal),
     // A registry that is given by IP address needs no DNS server.
     Promise.all(
       (parseIpv4(name) === undefined ? network.nameservers : []).map(
@@ -105,6 +106,7 @@ async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<
     ownClock,
     ...(gateway === undefined ? {} : { gateway }),
     image: { reference, answer },
+    ...(nodeAgent === undefined ? {} : { nodeAgent }),
     dns: { name, answers: new Map(dns) },
   };
 }

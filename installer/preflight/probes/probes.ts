@@ -70,6 +70,8 @@ export interface RackProbes {
   /** The queried name and each DNS server's response. An IP address is not queried. */
   readonly dns?: { readonly name: string; readonly answers: ReadonlyMap<string, NameServerAnswer> };
   readonly image?: { readonly reference: string; readonly answer: ImageAnswer };
+  /** The registry's answer for the `nodeAgent` image, if the rack file sets one. */
+  readonly nodeAgent?: ImageAnswer;
   readonly ownClock?: LocalClock;
   /** Each machine's round-trip time in milliseconds. */
   readonly roundTrips?: ReadonlyMap<string, number>;

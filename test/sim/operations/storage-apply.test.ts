@@ -17,7 +17,7 @@ const storage: Readonly<Record<string, readonly object[]>> = {
 function withStorage(text: string, disks = storage): string {
   const file = parse(text) as { machines: { name: string }[] };
   const machines = file.machines.map((one) => ({ ...one, ...(one.name in disks && { storage: disks[one.name] }) }));
-  return stringify({ ...file, machines, nodeAgent: 'registry.lab/rackwright/node-agent:0.1.0' });
+  return stringify({ ...file, machines, nodeAgent: 'ghcr.io/lab/node-agent:0.1.0' });
 }
 
 it.concurrent('storage apply creates a pool on exactly the data disks, once across kills, and wipes a used disk only when confirmed by name', () =>

@@ -1,6 +1,7 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import type { Endpoint, UdpOptions, UdpSocket } from '../../../../core/ports.ts';
+import { needsLinux } from '../../platform-faults.ts';
 import { openPortFault } from '../open-port-fault.ts';
 import { takeInherited } from '../socket-activation.ts';
 import { BatchReceiver } from './batch-receiver.ts';
@@ -23,6 +24,8 @@ const lookup = (
 /** Opens a UDP socket. A datagram that cannot be sent is silently dropped, as UDP allows. */
 export async function openUdp(options: UdpOptions): Promise<UdpSocket> {
   const { address, port, shared = false } = options;
+  // Only DHCP and TFTP use fixed ports. Elsewhere they could not be confined to one interface.
+  if (port !== 0 && process.platform !== 'linux') throw needsLinux({ platform: process.platform });
   const socket = createSocket({ type: 'udp4', reuseAddr: shared, lookup });
   const native = await nativeSockets();
   const inherited = await takeInherited('UDP', options.interface, port);
