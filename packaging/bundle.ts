@@ -13,6 +13,8 @@ export const together = [
     name: 'start',
     test: /\/bin\/(run-process|session\/(printing\/(report-faults|watch-list|print-listing)|paths\/find-state))\.ts$/,
   },
+  // It imports each of its hundreds of modules dynamically.
+  { name: 'systeminformation', test: /\/node_modules\/systeminformation\// },
   { name: 'rack-file', test: /\/bin\/session\/rack\/load-rack\.ts$/ },
 ];
 

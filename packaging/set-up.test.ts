@@ -31,8 +31,8 @@ describe('the command installed by npm run setup', () => {
 
   it('can import every chunk', async () => {
     const parts = (await readdir(join(prefix, 'local/lib/rackwright/first/lib'))).filter(
-      // The second is only for developing Ink and is never loaded.
-      (name) => name.endsWith('.js') && name !== 'rackwright.js' && !name.startsWith('devtools'),
+      // Entry points would run, and devtools is only for developing Ink and is never loaded.
+      (name) => name.endsWith('.js') && !name.endsWith('rackwright.js') && !name.startsWith('devtools'),
     );
     const load = `for (const name of ${JSON.stringify(parts)}) await import('./' + name); process.exit();`;
     const where = { cwd: join(prefix, 'local/lib/rackwright/first/lib') };

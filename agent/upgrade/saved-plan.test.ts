@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
@@ -24,10 +25,11 @@ const planned = planOf(machine('v1.13.8'));
 describe('a saved upgrade plan', () => {
   it('is reported once for all its parts, with the command that applies it', async () => {
     const events: Event[] = [];
+    const readText = () => readFile('examples/three-nodes/rack.yaml', 'utf8');
     const { judgePlan, finish } = savePlans(
       { path: 'lab.plan.json', rackFilePath: 'rack.yaml', flags: {} },
       { rackFile: { spec: {} } as RackOptions['rackFile'], emit: (event) => events.push(event) },
-      { files: { writeAtomically: async () => undefined }, clock: { now: () => new Date(0) } },
+      { files: { readText, writeAtomically: async () => undefined }, clock: { now: () => new Date(0) } },
     );
     for (const plan of [planned, planOf(), planOf()]) await judgePlan?.(plan);
     expect(finish({ kind: 'shown', steps: 2 })).toMatchObject({ next: 'rackwright apply lab.plan.json' });

@@ -16,7 +16,7 @@ const { values } = parseArgs({
   options: { arch: { type: 'string', multiple: true }, out: { type: 'string' } },
 });
 const wanted = architectures.filter(({ npm }) => values.arch?.includes(npm) ?? true);
-if (wanted.length !== new Set(values.arch ?? wanted).size) {
+if (values.arch !== undefined && wanted.length !== new Set(values.arch).size) {
   console.error(`--arch must be ${architectures.map(({ npm }) => npm).join(' or ')}.`);
   process.exit(4);
 }
