@@ -16,6 +16,8 @@ export const together = [
   // It imports each of its hundreds of modules dynamically.
   { name: 'systeminformation', test: /\/node_modules\/systeminformation\// },
   { name: 'rack-file', test: /\/bin\/session\/rack\/load-rack\.ts$/ },
+  { name: 'certificates', test: /\/bin\/actions\/access\/list-certs\.ts$/ },
+  { name: 'machines', test: /\/bin\/actions\/inspect\/get-machines\.ts$/ },
 ];
 
 /** Worker threads and child processes. The code that starts one finds it by this name, next to its own file. */

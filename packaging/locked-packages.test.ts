@@ -13,10 +13,18 @@ const { packages } = read('package-lock.json') as { packages: Record<string, Loc
 const dependencies = Object.entries(packages).filter(([path]) => path !== '');
 const nameOf = ([path]: readonly [string, unknown]) => path.slice(path.lastIndexOf('node_modules/') + 13);
 
+it('libraries are development dependencies, because the bundle already contains them', () => {
+  expect(read('package.json')).not.toHaveProperty('dependencies');
+});
+
 describe('packages installed by npm ci', () => {
   it('are all pinned by hash', () => {
     expect(dependencies.length).toBeGreaterThan(100);
     expect(dependencies.filter(([, { integrity }]) => !integrity?.startsWith('sha512-')).map(nameOf)).toEqual([]);
+  });
+
+  it('name no registry host', () => {
+    expect(dependencies.filter(([, one]) => 'resolved' in one).map(nameOf)).toEqual([]);
   });
 
   it('have only explicitly listed install scripts, all of which are denied', () => {

@@ -9,7 +9,6 @@ import { withFileFaults } from './file-faults.ts';
 import { flushDirectory } from './flush-directory.ts';
 import { readableFile } from './node-files.ts';
 import { openFile } from './open-file.ts';
-import { throwawayCipher } from './throwaway-cipher.ts';
 
 const appendFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND;
 
@@ -67,7 +66,8 @@ export const largeFilesFor = (caller?: SudoUser): LargeFiles => ({
         const handle = await open(place, constants.O_RDWR | constants.O_CREAT | constants.O_EXCL, 0o600);
         try {
           await rm(place);
-          const cipher = throwawayCipher();
+          // Loaded here, because node:crypto slows down the start of every command.
+          const cipher = (await import('./throwaway-cipher.ts')).throwawayCipher();
           let sizeBytes = 0;
           for await (const bytes of content) {
             await writeAll(handle, cipher(bytes, sizeBytes));
