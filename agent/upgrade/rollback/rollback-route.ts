@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../../cluster/index.ts';
 import type { Journal } from '../../../core/journal/journal.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { systemName, systemOf } from '../../../rack/machines/upgrade-target.ts';
@@ -10,6 +11,7 @@ import {
   nextBootEntryDiffers,
   type TalosContract,
 } from '../../../talos/index.ts';
+import { hasFallenBack, hasStartedInThisBoot } from '../../disruption/upgrade-started-annotation.ts';
 import { minorNumber } from '../talos/release/talos-version.ts';
 import { pendingImageOf, pendingImageUnknown } from '../talos/steps/pending-image.ts';
 
@@ -27,11 +29,18 @@ export interface RollbackRoute {
   readonly isBack: boolean;
 }
 
+interface MachineState {
+  readonly observation: TalosObservation;
+  readonly entries: BootEntries;
+  /** Its annotations show an unfinished upgrade from any computer. Absent if Kubernetes is unreachable. */
+  readonly node: KubeObject | undefined;
+}
+
 /** Determines what a rollback of this machine boots. Fault `agent/install-outcome-unknown`. */
 export function rollbackRoute(
   journal: Pick<Journal, 'pastOf' | 'entries'>,
   name: string,
-  { observation, entries }: { readonly observation: TalosObservation; readonly entries: BootEntries },
+  { observation, entries, node }: MachineState,
 ): RollbackRoute {
   const from = { version: observation.version, name: systemName(systemOf(observation)) };
   const upgrade = upgradeStepId(name);
@@ -47,9 +56,10 @@ export function rollbackRoute(
     const keepsRunning = isBack || (!isUnderWay && nextBootEntryDiffers(entries));
     return { from, to: keepsRunning ? from : to, isBack };
   }
-  const pending = pendingImageOf(memory, observation) ?? 'none';
+  const pending = pendingImageOf(memory, observation) ?? (hasStartedInThisBoot(node, observation) ? 'unknown' : 'none');
   if (pending === 'unknown') throw pendingImageUnknown({ name });
-  return { from, to, isBack: !isUnderWay && to?.name === from.name && pending === 'none' };
+  const isBack = !isUnderWay && pending === 'none' && (to?.name === from.name || hasFallenBack(node, observation));
+  return { from, to: isBack ? from : to, isBack };
 }
 
 /** The older minor that the rollback boots, if it does. If the previous version is unknown, that may be the case. */

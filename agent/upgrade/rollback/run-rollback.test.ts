@@ -93,16 +93,20 @@ describe('rollback to an older minor', () => {
 });
 
 describe('rollback of a GRUB machine', () => {
-  it('does not boot the failed version again after a fallback', async () => {
-    const { lab, talos } = await small('v1.13.8', 'v1.13.9');
-    Object.assign(talos, { isGrub: true, fallsBack: true });
-    expect(await lab.upgrade(worker)).toBe('agent/fell-back');
-    expect(await rollBack(lab, 'node-1')).toEqual({
-      outcome: 'done',
-      started: ['uncordon/node-1', 'volumes-whole/node-1'],
-    });
-    expect(talos.version).toBe('v1.13.8');
-  });
+  it.each(['this', 'another'])(
+    'does not boot the failed version again after a fallback, from %s computer',
+    async (where) => {
+      const { lab, talos } = await small('v1.13.8', 'v1.13.9');
+      Object.assign(talos, { isGrub: true, fallsBack: true });
+      expect(await lab.upgrade(worker)).toBe('agent/fell-back');
+      if (where === 'another') await lab.forget('upgrade/node-1');
+      expect(await rollBack(lab, 'node-1')).toEqual({
+        outcome: 'done',
+        started: ['uncordon/node-1', 'volumes-whole/node-1'],
+      });
+      expect(talos.version).toBe('v1.13.8');
+    },
+  );
 
   it('succeeds if only the schematic changes, and does nothing when repeated', async () => {
     const { lab, talos } = await small('v1.13.9', 'v1.13.9');

@@ -91,9 +91,12 @@ async function proposeRollback(
   const { cluster, journal } = rack;
   const { stop: signal, emit, gateOverrides = new Map() } = options;
   const entries = await cluster.talos(entry, (client) => readBootEntries(client, { signal }));
-  const route = rollbackRoute(journal, name, { observation, entries });
-  const { from, to, isBack } = route;
   const isKubeReachable = await isKubernetesReachable(rack);
+  const node = isKubeReachable
+    ? await cluster.kube((client) => client.get('v1', 'Node', name, undefined, signal))
+    : undefined;
+  const route = rollbackRoute(journal, name, { observation, entries, node });
+  const { from, to, isBack } = route;
   const plan = rollbackPlan(rack, entry, options, { route, isKubeReachable });
   const spec = { ...options.rackFile.spec, machines: [entry] };
   const viewed = await viewPlan(

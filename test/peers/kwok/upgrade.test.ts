@@ -16,11 +16,11 @@ const apps = [
   { app: 'ledger', kind: 'Deployment', replicas: 1, minAvailable: 1 },
 ];
 const about = (app: string) => ({ metadata: { name: app, namespace: 'default' }, selector: { matchLabels: { app } } });
-function workload(kind: string, app: string, more: object = {}): KubeObject {
+function workload(kind: string, app: string, more: object = {}, podSpec: object = {}): KubeObject {
   const { metadata, selector } = about(app);
   const template = {
     metadata: { labels: { app } },
-    spec: { automountServiceAccountToken: false, containers: [{ name: app, image: app }] },
+    spec: { automountServiceAccountToken: false, containers: [{ name: app, image: app }], ...podSpec },
   };
   return { apiVersion: 'apps/v1', kind, metadata, spec: { selector, template, ...more } };
 }
@@ -110,6 +110,18 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
       /blocked by a PodDisruptionBudget.*ledger[^]*\(ReplicaSet .*\): PodDisruptionBudget default\/ledger allows 0 disruptions since 20.*\(1 healthy, 1 required\)/,
     );
     expect([witness.fewest.get('ledger'), await cordoned(), written()]).toEqual([undefined, [], []]);
+  });
+
+  it('drains a node whose pod tolerates the cordon and keeps returning', async () => {
+    const name = nodes.findLast((one) => !witness.appsOn(one).some((app) => app === 'ledger' || app === 'database'))!;
+    const pinned = { nodeSelector: { 'kubernetes.io/hostname': name }, tolerations: [{ operator: 'Exists' }] };
+    await kube.apply(workload('Deployment', 'operator', { replicas: 1 }, pinned));
+    await untilServing(601);
+    const run = await testRack.run([...command, '--machine', name]);
+    expectExit(run, 0);
+    expect(reasons(run).join('\n')).toMatch(/tolerate the cordon.*default\/operator/);
+    await kube.delete('apps/v1', 'Deployment', 'operator', 'default');
+    await untilServing(600);
   });
 
   it('upgrades all nodes, a third at a time, drains each first, and respects PodDisruptionBudgets and existing cordons', async () => {
