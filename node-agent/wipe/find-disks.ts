@@ -1,3 +1,4 @@
+import { isSameSerial } from '../../core/machines/same-serial.ts';
 import type { DiskName } from '../../core/node-agent/protocol.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 
@@ -14,7 +15,9 @@ export function findDisks(
   const found: FoundDisk[] = [];
   const problems: string[] = [];
   for (const name of names) {
-    const fitting = disks.filter((disk) => ('serial' in name ? disk.serial === name.serial : disk.wwid === name.wwid));
+    const equal = disks.filter((disk) => ('serial' in name ? disk.serial === name.serial : disk.wwid === name.wwid));
+    const fitting =
+      equal.length === 0 && 'serial' in name ? disks.filter((disk) => isSameSerial(name.serial, disk.serial)) : equal;
     const [disk, other] = fitting;
     if (disk === undefined) problems.push(`no disk on this node has the ${renderName(name)}`);
     else if (other !== undefined) problems.push(`${disk.path} and ${other.path} both have the ${renderName(name)}`);

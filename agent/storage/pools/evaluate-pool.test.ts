@@ -67,6 +67,12 @@ describe('evaluatePool', () => {
     expect(reasons[0]).toMatch(reason);
   });
 
+  it('accepts an ATA disk, whose serial Talos prefixes with the model', () => {
+    expect(judge(undefined, { free: [free('b'), { ...free('c'), serial: 'c' }] })).toEqual(refuses(/different disk/));
+    const disks = [disk('a'), disk('b'), { ...disk('c'), serial: 'MODEL_S-c' }];
+    expect(judge(disks, {}, { storage: [{ serial: 'S-b' }, { serial: 'MODEL_S-c' }] })).toMatchObject({ kind: 'free' });
+  });
+
   it('refuses a disk that LINSTOR does not list as free or lists with another serial', () => {
     expect(judge(undefined, { free: [free('b')] })).toEqual(refuses(/^\/dev\/c .* is not listed as free by LINSTOR/));
     const other = { ...free('c'), serial: 'S-d' };

@@ -1,5 +1,6 @@
 import { type NodeDisks, providers } from '../../../cluster/index.ts';
 import type { Disk } from '../../../core/machines/machine.ts';
+import { isSameSerial } from '../../../core/machines/same-serial.ts';
 import type { SurveyResponse } from '../../../core/node-agent/protocol.ts';
 import { poolsOf } from '../../../core/rack-spec/pools-of.ts';
 import { linstorNodeProblems } from '../../disruption/volumes/resource-problems.ts';
@@ -95,7 +96,7 @@ const diskBlockers: readonly ((disk: Disk, observation: PoolObservation) => stri
   // Device paths change between boots, so check that Talos and LINSTOR mean the same disk.
   ({ path, sizeBytes, serial }, { linstor }) => {
     const free = linstor?.free.find((one) => one.path === path);
-    const isOther = serial !== undefined && free?.serial !== undefined && free.serial !== serial;
+    const isOther = serial !== undefined && free?.serial !== undefined && !isSameSerial(serial, free.serial);
     if (free === undefined || (BigInt(free.sizeBytes) === sizeBytes && !isOther)) return undefined;
     return `is a different disk in LINSTOR: ${free.sizeBytes} bytes${isOther ? `, serial ${free.serial}` : ''}`;
   },
