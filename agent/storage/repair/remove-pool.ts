@@ -1,6 +1,6 @@
 import { linstorRequests, type Replica, type StorageReading } from '../../../cluster/index.ts';
 import { type Gate, pass, stop } from '../../../core/plan/gate.ts';
-import { defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
+import { blocked, defineStep, done, type Plan, todo } from '../../../core/plan/step.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { disconnectDetectionTime } from '../../disruption/volumes/evaluate-node-downtime.ts';
 import { drbdResourceProblems, linstorNodeProblems } from '../../disruption/volumes/resource-problems.ts';
@@ -25,7 +25,7 @@ export const poolRemovalBlockers = (reading: StorageReading, place: PoolRef): re
     const others = reading.replicas.filter((one) => one.resource === replica.resource && one !== replica);
     if (!others.some(({ isDiskless, hasDrbd }) => hasDrbd && !isDiskless))
       return [`${replica.resource} has its only replica in this pool`];
-    // Flags left by an interrupted removal must not block a retry.
+    // Flags left by an interrupted removal must not keep the command from waiting for it.
     const [problem] = drbdResourceProblems([...others, { ...replica, isDiskless: true, flags: [] }], reading.nodes);
     return problem === undefined ? [] : [`${replica.resource}: ${problem}`];
   }),
@@ -46,10 +46,14 @@ export function removePoolSteps(place: PoolRef, shown: StorageReading, deps: Rep
       id: `drop-copy/${node}/${resource}`,
       title: `Delete the replica of ${resource} on ${node}`,
       ...{ machine: node, after: [], timeout: minutes(20), turn: { of: 'drop-copy', limit: 5 } },
-      check: async (_past, signal) =>
-        replicasInPool(await deps.read(signal), place).some((one) => one.resource === resource)
-          ? todo(`the replica is in ${what}`)
-          : done,
+      async check(_past, signal) {
+        const replica = replicasInPool(await deps.read(signal), place).find((one) => one.resource === resource);
+        if (replica === undefined) return done;
+        // Before 1.34, LINSTOR refuses a second request. It continues the first one when the satellite reconnects.
+        return replica.flags.includes('DISK_REMOVE_REQUESTED')
+          ? blocked(`LINSTOR is removing the disk; if that has failed, restart the linstor-satellite pod on ${node}`)
+          : todo(`the replica is in ${what}`);
+      },
       gates: [otherReplicasHealthyGate(resource, place, deps)],
       apply: (_found, signal) => deps.tell(linstorRequests.makeDiskless(resource, node), signal),
     }),
