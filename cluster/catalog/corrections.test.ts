@@ -46,6 +46,16 @@ describe('chart workarounds', () => {
     });
   });
 
+  it('LINSTOR suspends I/O without quorum, and its pods are not the first that Talos kills', () => {
+    const cluster = made('linstor', 'LinstorCluster');
+    expect(JSON.stringify(cluster)).toContain('{"name":"DrbdOptions/Resource/on-no-quorum","value":"suspend-io"}');
+    expect(cluster).toHaveProperty('spec.controller.podTemplate.spec.containers.0.resources.limits.memory');
+    for (const index of [0, 1])
+      expect(made('linstor', 'LinstorSatelliteConfiguration')).toHaveProperty(
+        `spec.podTemplate.spec.containers.${index}.resources.limits.memory`,
+      );
+  });
+
   it('the OnCall database does not block draining a single node', () => {
     expect(made('oncall', 'Cluster', 1)).toHaveProperty('spec.enablePDB', false);
   });

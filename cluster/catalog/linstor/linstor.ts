@@ -58,12 +58,26 @@ export const linstor: Component = {
   minutes: 15,
 };
 
+/** Under memory pressure Talos first kills pods without a memory limit, whatever their priority class. */
+const container = (name: string, cpu: string, memory: string, memoryLimit: string) => ({
+  name,
+  resources: { requests: { cpu, memory }, limits: { memory: memoryLimit } },
+});
+
 const cluster: KubeObject = {
   apiVersion: 'piraeus.io/v1',
   kind: 'LinstorCluster',
   metadata: { name: 'linstorcluster' },
-  // Otherwise a control plane that runs no workloads gets no satellite, and its disks no pool.
-  spec: { tolerations: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' }] },
+  spec: {
+    // Otherwise a control plane that runs no workloads gets no satellite, and its disks no pool.
+    tolerations: [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' }],
+    // Set for the whole cluster, so that they also reach the volumes that already exist.
+    properties: [
+      { name: 'DrbdOptions/Resource/on-no-quorum', value: 'suspend-io' },
+      { name: 'DrbdOptions/Net/verify-alg', value: 'crc32c' },
+    ],
+    controller: { podTemplate: { spec: { containers: [container('linstor-controller', '250m', '700Mi', '4Gi')] } } },
+  },
 };
 
 /**
@@ -79,6 +93,10 @@ const satellitesOnTalos: KubeObject = {
       spec: {
         // Replication continues while the CNI is being replaced.
         hostNetwork: true,
+        containers: [
+          container('linstor-satellite', '100m', '400Mi', '4Gi'),
+          container('drbd-reactor', '10m', '32Mi', '512Mi'),
+        ],
         initContainers: ['drbd-shutdown-guard', 'drbd-module-loader'].map((name) => ({ name, $patch: 'delete' })),
         volumes: [
           ...['run-systemd-system', 'run-drbd-shutdown-guard', 'systemd-bus-socket', 'lib-modules', 'usr-src'].map(

@@ -42,7 +42,7 @@ function classesOf(
     [`${driver}/allowRemoteVolumeAccess`]: 'true',
     // LINSTOR never violates this rule, and the tie-breaker of two replicas needs a third failure domain.
     ...(zones >= Math.max(copies, 3) && { [`${driver}/replicasOnDifferent`]: 'topology.kubernetes.io/zone' }),
-    ...property('auto-quorum', 'suspend-io'),
+    ...property('Resource/on-no-quorum', 'suspend-io'),
     ...property('Resource/on-no-data-accessible', 'suspend-io'),
     ...property('Resource/on-suspended-primary-outdated', 'force-secondary'),
     ...property('Net/rr-conflict', 'retry-connect'),
