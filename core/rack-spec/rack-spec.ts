@@ -82,6 +82,13 @@ export const rackShape = z.strictObject({
         .describe(
           'Flux release manifest (install.yaml), or the Cozystack manifest for the cozystack profile, relative to the rack file.',
         ),
+      secretsFile: z
+        .string()
+        .min(1)
+        .optional()
+        .describe(
+          'File of Secret manifests that `up` applies with Flux, such as the credentials of a private source. Keep it out of git.',
+        ),
       source: fluxSource
         .optional()
         .describe(

@@ -1,6 +1,8 @@
 import {
   digList,
   digText,
+  hasAppliedFlux,
+  ignoringBootstrap,
   type KubeClient,
   type KubeObject,
   nameOf,
@@ -20,6 +22,12 @@ import {
   urlOf,
 } from './flux-pointer.ts';
 
+export interface PointFluxOptions {
+  readonly layerIds: readonly string[];
+  /** The controllers run in one host-network pod, so those that `flux bootstrap` committed would be a second Flux. */
+  readonly isHostPod: boolean;
+}
+
 /** `move` switches away from a source that Rackwright served. `settle` completes that move. */
 type Effect = 'point' | 'move' | 'settle';
 
@@ -28,7 +36,7 @@ type Effect = 'point' | 'move' | 'settle';
  * the source again, so a corrected URL takes effect; afterwards Rackwright no longer changes it. When moving from a
  * source that Rackwright served, pruning stays off until the new source is seen to contain all of `layerIds`.
  */
-export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kube: UseKube): Step {
+export function pointFlux(pointer: FluxPointer, { layerIds, isHostPod }: PointFluxOptions, kube: UseKube): Step {
   const { source, kustomization } = pointer;
   let isApplied = false;
   return defineStep<Effect>({
@@ -61,8 +69,10 @@ export function pointFlux(pointer: FluxPointer, layerIds: readonly string[], kub
         if (effect === 'settle' && kind !== 'OCIRepository') {
           await client.delete(apiVersion, 'OCIRepository', metadata.name, metadata.namespace, signal);
         }
+        const isIgnoring = isHostPod && !hasAppliedFlux(await readLive(kustomization, client, signal));
+        const root = isIgnoring ? ignoringBootstrap(kustomization) : kustomization;
         await client.apply(source, signal);
-        await client.apply(effect === 'move' ? provisional(kustomization) : kustomization, signal);
+        await client.apply(effect === 'move' ? provisional(root) : root, signal);
         isApplied = true;
       }),
   });

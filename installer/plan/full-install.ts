@@ -6,6 +6,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { installDeps } from './install-deps.ts';
 import { type InstallDeps, installPlan } from './install-plan.ts';
 import { readFluxManifest } from './read-flux-manifest.ts';
+import { readFluxSecrets } from './read-flux-secrets.ts';
 
 /**
  * Returns the builder of the full install plan, the only one that reads the Flux manifest. Faults: see
@@ -14,7 +15,10 @@ import { readFluxManifest } from './read-flux-manifest.ts';
 export async function fullInstall({ options, ports, memory, run }: OpenRack): Promise<(deps: InstallDeps) => Plan> {
   const { spec } = options.rackFile;
   const path = resolve(options.directory, spec.flux.manifest);
-  const manifest = await readFluxManifest({ spec, path }, ports.files);
+  const manifest = [
+    ...(await readFluxManifest({ spec, path }, ports.files)),
+    ...(await readFluxSecrets({ directory: options.directory, file: spec.flux.secretsFile }, ports.files)),
+  ];
   return (deps) => installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() });
 }
 

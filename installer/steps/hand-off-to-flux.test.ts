@@ -54,6 +54,21 @@ describe('handOffToFlux', () => {
     ]);
   });
 
+  it.each([
+    ['ignores', [], true],
+    ['keeps, because ignoring would prune them,', [{ id: 'flux-system_helm-controller_apps_Deployment' }], false],
+  ])('%s the controllers that flux bootstrap has committed', async (_, entries, hasPatches) => {
+    const sent: KubeObject[] = [];
+    const client = {
+      apply: async (one: KubeObject) => sent.push(one),
+      get: async () => ({ ...kustomization, status: { inventory: { entries } } }),
+    } as unknown as KubeClient;
+    const objects = { source, kustomization: { ...kustomization, spec: {} } };
+    const plan = handOffToFlux({ kube: (use) => use(client), manifest: [deployment], objects, after: [] });
+    await plan.at(-1)?.apply?.('point', signal);
+    expect('patches' in (sent.at(-1)?.['spec'] as object)).toBe(hasPatches);
+  });
+
   it('applies unconfirmed objects even if they exist, and only reads them once confirmed', async () => {
     const { step, applied } = cluster(with_(crd, is('Established', 'True'), is('NamesAccepted', 'True')));
     const definitions = step('flux/definitions');

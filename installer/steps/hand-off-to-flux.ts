@@ -1,4 +1,4 @@
-import { type KubeObject, orderForApply, readObjects, referenceTo } from '../../cluster/index.ts';
+import { hostPodName, type KubeObject, orderForApply, readObjects, referenceTo } from '../../cluster/index.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import { type UseKube } from '../../rack/access/cluster-access.ts';
 import type { FluxPointer } from '../hand-off/flux-pointer.ts';
@@ -23,6 +23,7 @@ export interface HandOff {
 /** Installs Flux, points it at its source, and waits until it has applied a revision. */
 export function handOffToFlux({ kube, manifest, objects, served, layerIds = [], after }: HandOff): Plan {
   const { first, rest } = orderForApply(manifest);
+  const isHostPod = manifest.some(({ kind, metadata }) => kind === 'Deployment' && metadata.name === hostPodName);
   const part = (some: readonly KubeObject[]): Pick<ApplyObjects, 'kube' | 'objects' | 'read'> => ({
     kube,
     objects: some,
@@ -41,6 +42,10 @@ export function handOffToFlux({ kube, manifest, objects, served, layerIds = [], 
     }),
     ...(objects === undefined
       ? []
-      : [served === undefined ? pointFlux(objects, layerIds, kube) : pointAtServed(objects, served, kube)]),
+      : [
+          served === undefined
+            ? pointFlux(objects, { layerIds, isHostPod }, kube)
+            : pointAtServed(objects, served, kube),
+        ]),
   ];
 }

@@ -247,6 +247,40 @@ describe('with objects that are actually applied', () => {
     expect(await there(configMap('from-source'))).toBeUndefined();
   });
 
+  it('starts no second Flux from a repository that flux bootstrap has used', async () => {
+    const source = git({ named: 'bootstrapped' });
+    const sync = fluxObjects(source);
+    const components = readFileSync(new URL('../../simulator/flux-install.yaml', import.meta.url), 'utf8');
+    const files = {
+      'clusters/a/flux-system/gotk-components.yaml': components,
+      'clusters/a/flux-system/gotk-sync.yaml': [sync.source, sync.kustomization]
+        .map((one) => JSON.stringify(one))
+        .join('\n---\n'),
+      'clusters/a/first.yaml': JSON.stringify(configMap('first')),
+    };
+    await peer.real?.source.commit('bootstrapped', files);
+    expect(await handOff(source).result).toMatchObject({ done: handedOff });
+    // A later revision is built by the Kustomization that the repository has taken over.
+    await peer.real?.source.commit('bootstrapped', {
+      ...files,
+      'clusters/a/second.yaml': JSON.stringify(configMap('second')),
+    });
+    const annotations = { 'reconcile.fluxcd.io/requestedAt': 'now' };
+    await asOperator({
+      apiVersion: sync.source.apiVersion,
+      kind: sync.source.kind,
+      metadata: { ...sync.source.metadata, annotations },
+    });
+    await expect.poll(() => there(configMap('second')), soon).toBeDefined();
+
+    const deployments = await peer.client.list('apps/v1', 'Deployment');
+    expect(deployments.map(({ metadata }) => metadata.name)).toEqual(['flux']);
+    expect((await peer.client.get('v1', 'Namespace', 'flux-system'))?.metadata.labels).toMatchObject({
+      'pod-security.kubernetes.io/enforce': 'privileged',
+    });
+    expect(digList(await there(sync.kustomization), 'spec', 'patches')).toHaveLength(2);
+  });
+
   it('reports an unreachable source', async () => {
     const refused = /^GitRepository \S+ GitOperationFailed: .*dial tcp 127.0.0.1:1: connect: connection refused$/;
     await handOff(gitAt('127.0.0.1:1')).waitsFor(refused);
