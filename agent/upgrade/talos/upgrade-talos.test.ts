@@ -45,7 +45,7 @@ describe('a Talos upgrade', () => {
   it('pulls the installer again if Talos deleted it during the drain', async () => {
     const { lab, talos } = await small();
     const { client } = lab.rack.kubernetes;
-    const { evict } = client;
+    const evict = client.evict.bind(client);
     client.evict = (...pod) => lab.rack.clock.sleep(minutes(80)).then(() => evict(...pod));
     expect([await lab.upgrade(worker), talos.version]).toEqual(['done', 'v1.13.9']);
   });
@@ -58,8 +58,9 @@ describe('a Talos upgrade', () => {
 
   it('does not cordon a machine with a failed service, which would keep it from settling', async () => {
     const { lab } = await small();
-    lab.intercept = (_name, { services }) => ({
-      services: async () => (await services()).map((one) => (one.id === 'kubelet' ? { ...one, state: 'Failed' } : one)),
+    lab.intercept = (_name, client) => ({
+      services: async () =>
+        (await client.services()).map((one) => (one.id === 'kubelet' ? { ...one, state: 'Failed' } : one)),
     });
     expect(await lab.upgrade(worker)).toBe('core/step-timeout');
     expect(lab.rack.journal.pastOf('cordon/node-1')).toEqual({ uncertain: false, confirmed: false });
@@ -81,10 +82,10 @@ describe('a Talos upgrade', () => {
     lab.rack.spec = { ...lab.rack.spec, network };
     talos.hasGateway = false;
     const fallbacks: unknown[] = [];
-    lab.intercept = (_name, { applyConfiguration }) => ({
+    lab.intercept = (_name, client) => ({
       applyConfiguration(request) {
         fallbacks.push(talos.fallback);
-        return applyConfiguration(request);
+        return client.applyConfiguration(request);
       },
     });
     expect([await lab.upgrade(worker), fallbacks]).toEqual(['done', [undefined]]);
@@ -96,10 +97,10 @@ describe('a Talos upgrade of a GRUB machine', () => {
   async function failingOnce(writes: boolean, fault: Error) {
     const { lab, talos } = await small();
     talos.isGrub = true;
-    lab.intercept = (_name, { lifecycleUpgrade }): Partial<TalosClient> => ({
+    lab.intercept = (_name, client): Partial<TalosClient> => ({
       async lifecycleUpgrade(request) {
         lab.intercept = () => ({});
-        if (writes) await lifecycleUpgrade(request);
+        if (writes) await client.lifecycleUpgrade(request);
         if (writes) request.onLine?.('2026/01/01 00:00:00 writing /boot/grub/grub.cfg to disk');
         throw fault;
       },

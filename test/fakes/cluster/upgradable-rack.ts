@@ -66,7 +66,7 @@ export class UpgradableRack {
       metadata: { name },
       spec: { nodeName: name },
     });
-    const { list } = kubernetes.client;
+    const list = kubernetes.client.list.bind(kubernetes.client);
     Object.assign(kubernetes.client, {
       podsOn: async (name: string) => (pods.has(name) ? [podOn(name)] : []),
       list: async (api: string, kind: string) => (kind === 'Pod' ? [...pods].map(podOn) : list(api, kind)),
