@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient, KubeObject } from '../../cluster/index.ts';
 import type { Verdict } from '../../core/plan/step.ts';
-import { checkSystemPods } from './check-kubernetes.ts';
+import { checkApi, checkSystemPods } from './check-kubernetes.ts';
 
 const coreDns: KubeObject = {
   apiVersion: 'apps/v1',
@@ -30,5 +30,24 @@ describe('checkSystemPods', () => {
 
   it('does not wait for a workload that was deleted after the step had passed', async () => {
     expect(await check([coreDns], true)).toEqual({ kind: 'done' });
+  });
+});
+
+describe('checkApi', () => {
+  const checkWith = (message: string): Promise<Verdict> =>
+    checkApi({ kube: () => Promise.reject(new Error(message)), after: [] }).check(
+      { uncertain: false, confirmed: false },
+      new AbortController().signal,
+    );
+
+  it('takes a refused connection for an API server that is starting', async () => {
+    expect(await checkWith('connect ECONNREFUSED 10.0.0.10:6443')).toEqual({
+      kind: 'blocked',
+      reason: 'kube-apiserver is not listening yet',
+    });
+  });
+
+  it('reports any other error', async () => {
+    await expect(checkWith('connect EHOSTUNREACH 10.0.0.10:6443')).rejects.toThrow('EHOSTUNREACH');
   });
 });
