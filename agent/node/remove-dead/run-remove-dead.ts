@@ -61,6 +61,8 @@ export async function proposeRemoveDead(
       const othersWell = otherMembersHealthyGate(name, removeDeadDeps(rack, entry, { isKubeReachable }).etcd.ask);
       const answer = gateOverrides?.has(othersWell.id) ? undefined : await othersWell.check(undefined, stop);
       if (answer?.kind === 'stop') throw answer.fault;
+      // Report a missing --confirm at once. The plan itself confirms unreachability again.
+      if (fence === undefined && approval.yes && approval.confirm.length === 0) return undefined;
       return outcomeOf(await rack.execute(plan.filter(({ id }) => id === `silent/${name}`)));
     },
     ask() {
