@@ -120,7 +120,7 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
     const run = await testRack.run([...command, '--machine', name]);
     expectExit(run, 0);
     expect(reasons(run).join('\n')).toMatch(/tolerate the cordon.*default\/operator/);
-    await kube.delete('apps/v1', 'Deployment', 'operator', 'default');
+    await kube.apply(workload('Deployment', 'operator', { replicas: 0 }, pinned));
     await untilServing(600);
   });
 
