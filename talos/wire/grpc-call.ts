@@ -164,7 +164,7 @@ export const contextOf = ({ at }: GrpcChannel, { name }: DescMethod, { redact }:
  * Makes a call, failing over to the next endpoint only if it was never sent, so that nothing runs twice. Later calls
  * also avoid an unreachable endpoint.
  */
-async function withFailover<Answer extends object>(
+export async function withFailover<Answer extends object>(
   channel: GrpcChannel,
   end: CallDeadline,
   context: FaultContext,

@@ -1,9 +1,10 @@
 import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
+import type { ClientReadableStream } from '@grpc/grpc-js';
 import { CallDeadline, type CallOptions } from './call-deadline.ts';
 import { envelopeError } from './envelope-error.ts';
-import { contextOf, faultOfCall, onFailure, routingMetadata, throwIfClosed } from './grpc-call.ts';
-import type { GrpcChannel } from './grpc-channel.ts';
+import { contextOf, faultOfCall, onFailure, routingMetadata, throwIfClosed, withFailover } from './grpc-call.ts';
+import type { GrpcChannel, GrpcEndpoint } from './grpc-channel.ts';
 import { faultOfGrpc } from './grpc-fault.ts';
 import { grpcMethod } from './grpc-service.ts';
 
@@ -28,12 +29,7 @@ export async function* openServerStream<Input extends DescMessage, Output extend
   request: MessageInitShape<Input>,
   options: StreamOptions = {},
 ): AsyncGenerator<MessageShape<Output>, void, undefined> {
-  const { path, requestSerialize, responseDeserialize } = grpcMethod(method);
   const { budget, isEndless } = options;
-  const deserialize = (bytes: Buffer) => {
-    budget?.spend(bytes.length);
-    return responseDeserialize(bytes);
-  };
   const end = new CallDeadline(options, isEndless ? 'first' : budget === undefined ? 'silence' : 'whole', channel);
   const context = contextOf(channel, method, options);
   let hasStarted = false;
@@ -42,14 +38,7 @@ export async function* openServerStream<Input extends DescMessage, Output extend
       throwIfClosed(channel, context);
       const { line } = channel;
       let bytesReadBefore = line.connection.bytesRead;
-      const sent = create(method.input, request);
-      const call = line.client.makeServerStreamRequest(
-        path,
-        requestSerialize,
-        deserialize,
-        sent,
-        routingMetadata(channel),
-      );
+      const call = startCall(channel, line, { method, request, options });
       // After the loop exits, the cancellation error would otherwise be unhandled.
       call.on('error', () => undefined);
       end.attach(call);
@@ -76,12 +65,51 @@ export async function* openServerStream<Input extends DescMessage, Output extend
   }
 }
 
-/** Makes a server-streaming call and collects all its messages. */
-export async function callServerStream<Input extends DescMessage, Output extends DescMessage>(
+/**
+ * Makes a server-streaming call and collects all its messages. Most calls are short lists, so this avoids the cost of
+ * iterating over the stream.
+ */
+export function callServerStream<Input extends DescMessage, Output extends DescMessage>(
   channel: GrpcChannel,
   method: ServerStream<Input, Output>,
   request: MessageInitShape<Input>,
   options: CallOptions = {},
 ): Promise<MessageShape<Output>[]> {
-  return Array.fromAsync(openServerStream(channel, method, request, options));
+  const end = new CallDeadline(options, options.budget === undefined ? 'silence' : 'whole', channel);
+  const context = contextOf(channel, method, options);
+  const messages: MessageShape<Output>[] = [];
+  const collect = (line: GrpcEndpoint) =>
+    new Promise<MessageShape<Output>[]>((resolve, reject) => {
+      const call = startCall(channel, line, { method, request, options });
+      end.attach(call);
+      call.on('data', (message: MessageShape<Output>) => {
+        end.resumeIdleTimeout();
+        messages.push(message);
+        const error = envelopeError(message);
+        if (error === undefined) return;
+        reject(faultOfGrpc(error, context));
+        call.cancel();
+      });
+      // grpc-js emits a failed call's error before its end.
+      call.on('error', reject).on('end', () => resolve(messages));
+    });
+  return withFailover(channel, end, context, collect, () => messages.length === 0);
+}
+
+function startCall<Input extends DescMessage, Output extends DescMessage>(
+  channel: GrpcChannel,
+  { client }: GrpcEndpoint,
+  {
+    method,
+    request,
+    options,
+  }: { method: ServerStream<Input, Output>; request: MessageInitShape<Input>; options: CallOptions },
+): ClientReadableStream<MessageShape<Output>> {
+  const { path, requestSerialize, responseDeserialize } = grpcMethod(method);
+  const deserialize = (bytes: Buffer) => {
+    options.budget?.spend(bytes.length);
+    return responseDeserialize(bytes);
+  };
+  const sent = create(method.input, request);
+  return client.makeServerStreamRequest(path, requestSerialize, deserialize, sent, routingMetadata(channel));
 }
