@@ -40,4 +40,8 @@ function swapUuid(uuid: string): string {
   return [reverseOctets(first), reverseOctets(second), reverseOctets(third), ...rest].join('-');
 }
 
-const reverseOctets = (hex: string): string => (hex.match(/../g) ?? []).reverse().join('');
+function reverseOctets(hex: string): string {
+  let reversed = '';
+  for (let at = 0; at + 2 <= hex.length; at += 2) reversed = hex.slice(at, at + 2) + reversed;
+  return reversed;
+}

@@ -18,3 +18,12 @@ export const nothingPlanned: PlannedFacts = {
   certificates: new Map(),
   contents: new Map(),
 };
+
+const byMachine = new WeakMap<PlannedFacts['checks'], ReadonlyMap<string | undefined, readonly CheckResult[]>>();
+
+/** One machine's checks. They are indexed once, because a large rack has tens of thousands. */
+export function checksOf({ checks }: Pick<PlannedFacts, 'checks'>, name: string): readonly CheckResult[] {
+  const index = byMachine.get(checks) ?? Map.groupBy(checks, ({ machine }) => machine);
+  byMachine.set(checks, index);
+  return index.get(name) ?? [];
+}

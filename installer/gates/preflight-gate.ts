@@ -4,7 +4,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { machineChecksFailed } from '../preflight/check-faults.ts';
 import { probeMachine } from '../preflight/probes/probe-rack.ts';
 import { checkMachine, describeBlockers } from '../preflight/run-checks.ts';
-import type { PlannedFacts } from './planned-facts.ts';
+import { checksOf, type PlannedFacts } from './planned-facts.ts';
 
 /** Repeats a machine's preflight checks right before its disk is written. They are described in docs/checks.md. */
 export const preflightGate = (
@@ -12,7 +12,7 @@ export const preflightGate = (
   { checks, overrides }: PlannedFacts,
   { options, watch, ports }: Pick<OpenRack, 'options' | 'watch' | 'ports'>,
 ): Gate => {
-  const planned = new Map(checks.filter(({ machine }) => machine === name).map((row) => [row.check, row]));
+  const planned = new Map(checksOf({ checks }, name).map((row) => [row.check, row]));
   // An override applies only to a check that failed in the plan. A machine whose install had already started has no
   // results in the plan.
   const allowed = overrides.filter(({ check }) => planned.size === 0 || planned.get(check)?.status === 'fail');

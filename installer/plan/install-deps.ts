@@ -20,7 +20,7 @@ import {
 } from '../../talos/index.ts';
 import { installGates } from '../gates/install-gates.ts';
 import { localClockGate } from '../gates/local-clock-gate.ts';
-import { nothingPlanned, type PlannedFacts } from '../gates/planned-facts.ts';
+import { checksOf, nothingPlanned, type PlannedFacts } from '../gates/planned-facts.ts';
 import { machineChecksFailed } from '../preflight/check-faults.ts';
 import { describeBlockers } from '../preflight/run-checks.ts';
 import { configureMachine } from '../steps/configure-machine.ts';
@@ -84,7 +84,7 @@ export function installDeps(
     machine: (name) => {
       const entry = spec.machines.find((one) => one.name === name);
       if (entry === undefined) throw new Error(`the rack file has no machine ${name}`);
-      const blockers = describeBlockers(planned.checks.filter(({ machine }) => machine === name));
+      const blockers = describeBlockers(checksOf(planned, name));
       return {
         entry,
         talosVersion: spec.talos.version,

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
+import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { millis } from '../../core/values/millis.ts';
+import { readBootEntries, type TalosClient } from '../../talos/index.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 import { ReadCache } from './read-cache.ts';
 
@@ -23,6 +25,36 @@ function site() {
 }
 
 describe('read cache', () => {
+  it('reads the boot entries once per machine during a preview, and afresh after it', async () => {
+    const reads: string[] = [];
+    const clientAt = (at: string) =>
+      ({
+        at,
+        cosiList: async () => [],
+        async *readFile() {
+          reads.push(at);
+          yield Buffer.alloc(4);
+        },
+      }) as unknown as TalosClient;
+    const glance = new ReadCache({ monotonic: () => millis(0) });
+    const { talos } = glance.cluster({ talos: ({ name }, use) => use(clientAt(name)) } as ClusterAccess);
+    const read = (name: string) => talos({ name } as MachineSpec, (client) => readBootEntries(client));
+    await glance.during(() => Promise.all(['a', 'a', 'b'].map(read)));
+    await read('a');
+    expect(reads).toEqual(['a', 'b', 'a']);
+  });
+
+  it('serves the next request to a machine before the first to all others', async () => {
+    const order: string[] = [];
+    const glance = new ReadCache({ monotonic: () => millis(0) });
+    const { talos } = glance.cluster({ talos: (_, use) => use({} as TalosClient) } as ClusterAccess);
+    const visit = (name: string) =>
+      talos({ name } as MachineSpec, () => new Promise((resolve) => setImmediate(resolve, order.push(name))));
+    const names = Array.from({ length: 300 }, (_, at) => `m${at}`);
+    await glance.during(() => Promise.all(names.map((name) => visit(name).then(() => visit(name)))));
+    expect(order.lastIndexOf('m0')).toBeLessThan(order.indexOf('m128'));
+  });
+
   it('lists nodes and pods once for all callers', async () => {
     const { asked, glance, kube } = site();
     const of = (name: string) =>

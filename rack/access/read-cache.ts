@@ -3,6 +3,7 @@ import { digText, type KubeClient } from '../../cluster/index.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { resourceKinds, type TalosClient } from '../../talos/index.ts';
 import type { InspectAddress } from '../machines/matching/find-machine.ts';
 import { queryLimit } from '../machines/query-each.ts';
 import type { ClusterAccess } from './cluster-access.ts';
@@ -14,6 +15,8 @@ const serviceTtl: Millis = seconds(2);
  */
 const memberTtl: Millis = seconds(60);
 
+const bootEntryTypes: ReadonlySet<string> = new Set([resourceKinds.bootedEntries.type, resourceKinds.metaKeys.type]);
+
 /**
  * A read cache for evaluating many steps at once, in a plan that is only displayed. Each gate does its own reads, so a
  * thousand gates would each list a thousand nodes; inside `during` they share responses. Outside it nothing is cached,
@@ -21,6 +24,7 @@ const memberTtl: Millis = seconds(60);
  */
 export class ReadCache {
   readonly #clock: Pick<Clock, 'monotonic'>;
+  readonly #visited = new Set<string>();
   #answers: Map<string, Promise<unknown>> | undefined;
 
   constructor(clock: Pick<Clock, 'monotonic'>) {
@@ -30,6 +34,7 @@ export class ReadCache {
   /** Runs `look` with caching enabled. It must not change anything. */
   async during<T>(look: () => Promise<T>): Promise<T> {
     this.#answers = new Map();
+    this.#visited.clear();
     try {
       return await look();
     } finally {
@@ -64,14 +69,35 @@ export class ReadCache {
 
   /** Wraps the cluster clients with the cache. */
   cluster(access: ClusterAccess): ClusterAccess {
-    const limit = pLimit(queryLimit);
+    const [firstVisits, followUps] = [pLimit(queryLimit), pLimit(queryLimit)];
     return {
       ...access,
-      talos: (entry, use) =>
-        this.#answers === undefined ? access.talos(entry, use) : limit(() => access.talos(entry, use)),
+      talos: (entry, use) => {
+        if (this.#answers === undefined) return access.talos(entry, use);
+        // A machine's gates do not queue behind the checks of all other machines, which its connection would not outlast.
+        const limit = this.#visited.has(entry.name) ? followUps : firstVisits;
+        const visit = () => access.talos(entry, (client) => use(this.#talos(client)));
+        return limit(visit).finally(() => this.#visited.add(entry.name));
+      },
       etcdCluster: (entries, signal) =>
         this.#share(['etcd', entries.map(({ name }) => name)], () => access.etcdCluster(entries, signal)),
       kube: (use) => access.kube((client) => use(this.#answers === undefined ? client : this.#kube(client))),
+    };
+  }
+
+  /** Shares the reads of a machine's boot entries, which several of its steps check. */
+  #talos(client: TalosClient): TalosClient {
+    const readOnce = (path: string, options: Parameters<TalosClient['readFile']>[1]) =>
+      this.#share(['talos file', client.at, path], () => Array.fromAsync(client.readFile(path, options)));
+    return {
+      ...client,
+      cosiList: (kind, options) =>
+        bootEntryTypes.has(kind.type)
+          ? this.#share(['talos list', client.at, kind.type], () => client.cosiList(kind, options))
+          : client.cosiList(kind, options),
+      async *readFile(path, options) {
+        yield* path.startsWith('/sys/firmware/efi/') ? await readOnce(path, options) : client.readFile(path, options);
+      },
     };
   }
 

@@ -102,11 +102,12 @@ export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append
     approvedDisks: () => approvedDisks(journal.entries),
     approvedCertificates: () => approvedCertificates(journal.entries),
     unfinishedDisk: (machine) => unfinishedDisk(journal.entries, machine),
-    sentConfig: (machine) =>
-      journal.entries
-        .map(({ record }) => record)
-        .filter((record) => record.type === 'config.sent')
-        .findLast((record) => record.machine === machine),
+    sentConfig(machine) {
+      const last = journal.entries.findLast(
+        ({ record }) => record.type === 'config.sent' && record.machine === machine,
+      );
+      return last?.record.type === 'config.sent' ? last.record : undefined;
+    },
     removedMachines: () => removedMachines(journal.entries),
     findRemoved: removedFinder(journal),
     frozenMachines: () => frozenMachines(journal.entries),

@@ -52,7 +52,7 @@ export function renderDesiredConfig(
   const [before, images] = [imagesOf(now), imagesOf(documents)];
   const config = renderDocuments(preserveLiveValues(now, documents));
   const minor = contractOf(request.spec.talos.version);
-  const changes = diffConfigs(running, config, { minor, random });
+  const changes = config === running ? [] : diffConfigs(running, config, { minor, random });
   return { config, changes, images, kubernetes: compareImages(before, images) };
 }
 

@@ -26,7 +26,9 @@ export async function inspectMachines(
   { only, answerTimeout: timeout }: { readonly only: readonly string[]; readonly answerTimeout: Millis },
 ): Promise<readonly ObservedMachine[] | { readonly early: RunOutcome }> {
   const seen = new Map<string, TalosObservation>();
-  const machines = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
+  const selected = machinesToChange(rack, only);
+  rack.watch.leaveToSteps(selected.map(({ address }) => address));
+  const machines = upgradeOrder(selected, { leader: await etcdLeader(rack) });
   const early = outcomeOf(await rack.execute(inspectPlan(rack, seen, { machines, timeout })));
   if (early !== undefined) return { early };
   return machines.flatMap((entry) => {

@@ -50,6 +50,8 @@ export interface RackWatch {
   wasInspected(address: string): boolean;
   /** Inspects one address now and records the result, or the failure, as a fact. */
   readonly look: InspectAddress;
+  /** Postpones the polling of addresses that steps are about to read. */
+  leaveToSteps(addresses: readonly string[]): void;
   /** Polls all relevant addresses until the signal aborts. */
   scout(every: Millis, signal: AbortSignal): Promise<void>;
 }
@@ -95,6 +97,8 @@ const unlistedPollInterval: Millis = minutes(5);
  * still served. A step that waits for one machine polls it more often.
  */
 const pollBatchSize = 20;
+/** The number of addresses from which that limit applies. */
+const largeRack = 10 * pollBatchSize;
 const minPollInterval: Millis = millis(200);
 
 /** Running cluster members are polled rarely, because a step that changes one polls it itself. */
@@ -119,8 +123,6 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const skipUntil = new Map<string, number>();
   /** The same, for addresses that a step is reading. */
   const leftToStepsUntil = new Map<string, number>();
-  /** Successful reads by steps since the last batch of polls. */
-  let stepReads = 0;
   const unnamed = new UnlistedMachines();
   const isNamed = listedMachineMatcher(spec);
 
@@ -277,6 +279,14 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const uninspectedAddresses = (machine: Machine) =>
     (machine.addresses ?? []).map(({ address }) => address).filter((address) => !looked.has(address));
 
+  const addressesToPoll = () => {
+    const now = moment();
+    const seen = [...rack.machines.values()]
+      .filter((one) => isRelevant(one) && mayJoin(one))
+      .flatMap((one) => [...addressesOf(one, now), ...uninspectedAddresses(one)]);
+    return new Set([...seen, ...addresses, ...spec.machines.map((entry) => entry.address)]);
+  };
+
   const mayMissMachine = () =>
     spec.machines.length === 0 ||
     selectorClasses(spec).some(({ open }) => open > 0) ||
@@ -295,32 +305,29 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     observe: learn,
     lastFailure: (address) => failures.get(address),
     wasInspected: (address) => looked.has(address),
-    async look(address, signal) {
+    leaveToSteps(reserved) {
+      for (const address of reserved) leftToStepsUntil.set(address, clock.monotonic() + memberPollInterval(spec));
+    },
+    look(address, signal) {
       leftToStepsUntil.set(address, clock.monotonic() + stepPollGrace);
-      const observation = await look(address, signal);
-      stepReads += 1;
-      return observation;
+      return look(address, signal);
     },
     async scout(every, signal) {
       const inFlight = new Map<string, Promise<unknown>>();
       /** Least recently polled first. */
       const queue = new Set<string>();
       const sweeping = Promise.all([sweep(scan, () => true, signal), sweepNearby(every, signal)]);
-      while (!signal.aborted) {
-        const seen = [...rack.machines.values()]
-          .filter((one) => isRelevant(one) && mayJoin(one))
-          .flatMap((one) => [...addressesOf(one, moment()), ...uninspectedAddresses(one)]);
-        const worth = new Set([...seen, ...addresses, ...spec.machines.map((entry) => entry.address)]);
+      let worth = new Set<string>();
+      for (let batch = 0; !signal.aborted; batch += 1) {
+        // Listing the addresses of a large rack costs as much as a read, and a round takes many batches anyway.
+        if (worth.size < largeRack || batch % 10 === 0) worth = addressesToPoll();
         const next = [...worth.difference(queue), ...queue.intersection(worth)].filter(
           (one) =>
             !inFlight.has(one) &&
             Math.max(skipUntil.get(one) ?? 0, leftToStepsUntil.get(one) ?? 0) <= clock.monotonic(),
         );
         const share = millis(every / Math.max(1, Math.ceil(worth.size / pollBatchSize)));
-        // In a rack that reaches the rate limit, the reads of steps count towards it.
-        const batchSize = share < minPollInterval ? Math.max(2, pollBatchSize - stepReads) : pollBatchSize;
-        stepReads = 0;
-        for (const address of next.slice(0, batchSize)) {
+        for (const address of next.slice(0, pollBatchSize)) {
           queue.delete(address);
           queue.add(address);
           const looking = look(address, signal).catch(() => undefined);
