@@ -16,8 +16,10 @@ export interface Finished {
   readonly err: string;
 }
 
-/** Starts Node as the installed command does. It writes its process status, which has the peak memory, to the working directory on exit.
- * It keeps the default key exchange, which the simulated command would replace with a cheaper one. */
+/**
+ * Starts Node as the installed command does. On exit it writes its process status, which has the peak memory, to the
+ * working directory. It keeps the default key exchange, which the simulated command would replace with a cheaper one.
+ */
 export const measuredNode: readonly string[] = [
   process.execPath,
   ...nodeFlags,
