@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import { Journal } from '../../core/journal/journal.ts';
 import { emptyRack, observe } from '../../core/machines/rack.ts';
 import { evaluateGates } from '../../core/plan/gate.ts';
@@ -9,7 +10,7 @@ import {
 } from '../../core/plan/preview-gates.ts';
 import type { Clock, Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type Millis, minutes } from '../../core/values/millis.ts';
+import { type Millis, seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
@@ -19,6 +20,7 @@ import { inventoryPath } from '../../rack/machines/inventory/inventory-path.ts';
 import { openInventory } from '../../rack/machines/inventory/open-inventory.ts';
 import { readTalos } from '../../rack/machines/inventory/read-talos.ts';
 import { type FindMachine, machineFinder } from '../../rack/machines/matching/find-machine.ts';
+import { queryLimit } from '../../rack/machines/query-each.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
 import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
@@ -30,8 +32,8 @@ import { drainGates } from '../disruption/gates/workloads/drain-gates.ts';
 import { failedUpgradeGate } from './talos/steps/failed-upgrade-gate.ts';
 import { machineHealthyGate } from './talos/steps/machine-healthy-gate.ts';
 
-/** Must exceed the 25 s for which the DRBD gate polls. */
-const checkTimeout: Millis = minutes(1);
+/** Must exceed the 25 s for which the DRBD gate polls, and allow for the queue of a large rack. */
+const checkTimeout = (machines: number): Millis => seconds(60 + machines / 10);
 
 interface UpgradeCheck {
   readonly spec: RackSpec;
@@ -57,12 +59,13 @@ export async function checkUpgrade(
   const rack = facts.reduce(observe, emptyRack);
   const pool = new TalosPool();
   const look = readTalos(secrets, { pool, known: facts });
-  const find = machineFinder({ spec, rack: () => rack, look });
+  const [findNow, limit] = [machineFinder({ spec, rack: () => rack, look }), pLimit(queryLimit)];
+  const find: FindMachine = (entry, signal) => limit(findNow, entry, signal);
   const cache = new ReadCache(ports.clock);
   const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files), pool }));
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
   const [timeout, finished] = [new AbortController(), new AbortController()];
-  void ports.clock.sleep(scaleTimeout(checkTimeout), finished.signal).then(() => timeout.abort());
+  void ports.clock.sleep(scaleTimeout(checkTimeout(machines.length)), finished.signal).then(() => timeout.abort());
   const deps: CheckDeps = {
     spec,
     cluster,
