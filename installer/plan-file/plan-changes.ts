@@ -42,11 +42,15 @@ export async function planChanges(
   return new Map(changes.flat());
 }
 
+/** Reads the running config of a machine that was found installed; otherwise `undefined`. */
+export async function installedConfig(open: OpenRack, rack: Rack, machine: MachineSpec): Promise<string | undefined> {
+  const resolution = resolveMachine(machine, open.options.rackFile.spec, rack);
+  const isInstalled = resolution.kind === 'found' && resolution.machine.talos?.mode === 'configured';
+  return isInstalled ? runningConfig(open, machine) : undefined;
+}
+
 /** Reads a machine's running config, or returns `undefined` if it is unavailable. */
-export async function runningConfig(
-  { secrets, options }: OpenRack,
-  { address }: MachineSpec,
-): Promise<string | undefined> {
+async function runningConfig({ secrets, options }: OpenRack, { address }: MachineSpec): Promise<string | undefined> {
   const keys = await secrets.keys();
   if (keys === undefined) return undefined;
   const client = connectTalos({ address, keys });

@@ -17,6 +17,7 @@ import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type DisksToWrite, disksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
 import type { PlannedFacts } from '../gates/planned-facts.ts';
 import { withKnownIssueChanges } from '../plan-file/known-issue-changes.ts';
+import { installedConfig } from '../plan-file/plan-changes.ts';
 import { catalog } from '../preflight/catalog.ts';
 import { checksFailed } from '../preflight/check-faults.ts';
 import type { Override } from '../preflight/override.ts';
@@ -97,7 +98,11 @@ export async function proposeInstall(
   const isApplied = (path: string) => concerns?.(machineOf(path)?.name ?? '') ?? true;
   const settings = settingsAfter(spec, memory, isApplied);
   const shown = viewProofs(await viewPlan({ spec, rack, disks, checks, blocked }, isDone ? [] : steps), now);
-  const view = await withKnownIssueChanges(shown, open, rack);
+  const view = await withKnownIssueChanges(shown, {
+    spec,
+    random: ports.random,
+    configOf: (machine) => installedConfig(open, rack, machine),
+  });
   return {
     rack,
     view,

@@ -69,6 +69,7 @@ describe('a plan file', () => {
   it.concurrent('is rejected if a machine or the rack file has changed, and names the change', () =>
     withSite(async (testRack) => {
       expectExit(await plan(testRack), 2);
+      await testRack.changeFile((text) => `${text}# A comment is not a change.\n`);
       const cp = testRack.rack.machine('cp-2');
       await cp.powerOff();
       cp.powerOn();
@@ -76,7 +77,7 @@ describe('a plan file', () => {
       expectExit(changed, 3, 'installer/facts-changed');
       expect(faultOf(changed)?.title).toMatch(/cp-2: certificate was \S+ and is \S+$/);
 
-      await testRack.changeFile((text) => `${text}# a word\n`);
+      await testRack.changeFile((text) => text.replace('cni: none', 'cni: flannel'));
       const other = await apply(testRack, '--yes', '--confirm', 'demo');
       expectExit(other, 3, 'installer/rack-file-changed');
       await testRack.changeFile((text) => text.replace('name: demo', 'name: other'));
