@@ -9,12 +9,15 @@ export interface TarMember {
   readonly content: AsyncIterable<Uint8Array> | readonly Uint8Array[];
 }
 
+// oxlint-disable-next-line no-restricted-globals -- a constant, not the current time
+const epoch = new Date(0);
+
 /** Streams a tar archive. It records no owner or time, so equal members give equal bytes. */
 export async function* packTar(members: AsyncIterable<TarMember> | Iterable<TarMember>): AsyncGenerator<Uint8Array> {
   const archive = pack();
   const addMembers = async () => {
     for await (const { name, sizeBytes, content } of members) {
-      const entry = archive.entry({ name, size: sizeBytes, mode: 0o644, mtime: new Date(0) });
+      const entry = archive.entry({ name, size: sizeBytes, mode: 0o644, mtime: epoch });
       await pipeline(content, entry as unknown as NodeJS.WritableStream);
     }
     archive.finalize();

@@ -22,15 +22,22 @@ async function unpack(build: string) {
   folder = await mkdtemp(join(tmpdir(), 'rackwright-stored-'));
   execFileSync('tar', ['--no-same-owner', '-xf', `test/compatibility/stored/${build}.tar.gz`, '-C', folder]);
   const env = { HOME: folder, XDG_STATE_HOME: join(folder, 'state'), XDG_CONFIG_HOME: join(folder, 'config') };
-  const { files, largeFiles, lock, writerOf, foldersIn } = nodeWorld;
-  const real = { env, workingDirectory: folder, files, largeFiles, lock, writerOf, foldersIn };
+  const real = {
+    env,
+    workingDirectory: folder,
+    files: nodeWorld.files,
+    largeFiles: nodeWorld.largeFiles,
+    lock: (directory: string) => nodeWorld.lock(directory),
+    writerOf: (directory: string) => nodeWorld.writerOf(directory),
+    foldersIn: (directory: string) => nodeWorld.foldersIn(directory),
+  };
   const read = (name: string) => readFile(join(folder, name), 'utf8');
   return {
     read,
     edit: async (name: string, from: string, to: string) =>
       writeFile(join(folder, name), (await read(name)).replace(from, to)),
     specOf: async (name: string) => (await loadRack(name, {}, real)).rackFile.spec,
-    async run(...argv: readonly string[]) {
+    run: async (...argv: readonly string[]) => {
       const world = new CliWorld();
       const exitCode = await runCli(argv, Object.assign(world, real) as World);
       return { exitCode, ...world.said };
@@ -111,11 +118,11 @@ describe('files in a newer format', () => {
   });
 
   it.each(['up --yes', 'journal show', 'kubeconfig'])('a state directory is refused untouched by %s', async (line) => {
-    const { run } = await unpack('a260d8d');
+    const { run, read } = await unpack('a260d8d');
     await writeFile(join(folder, state, 'format'), '2\n');
     const contents = async () => {
       const entries = await readdir(join(folder, state), { withFileTypes: true });
-      return Promise.all(entries.map((one) => (one.isFile() ? readFile(join(folder, state, one.name), 'utf8') : '')));
+      return Promise.all(entries.filter((one) => one.isFile()).map(({ name }) => read(join(state, name))));
     };
     const before = await contents();
     const { exitCode, out, err } = await run(...line.split(' '));

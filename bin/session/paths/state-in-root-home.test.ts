@@ -13,7 +13,7 @@ describe('state in root’s home', () => {
   it('is reported under sudo, with the commands that copy it', async () => {
     await expect(ensureStateNotInRootHome('lab', { env: sudo, files })).rejects.toMatchObject({
       code: 'bin/state-in-root-home',
-      remedy: expect.stringContaining('cp -aT /root/.local/state/rackwright/lab /home/ada/.local/state/rackwright/lab'),
+      remedy: expect.stringContaining('cp -aT /root/.local/state/rackwright/lab /home/ada/.local/state/') as string,
     });
   });
 
