@@ -6,6 +6,8 @@ import { isKubernetesReachable } from './without-kubernetes.ts';
 const fails = (isTimeout: boolean) => () =>
   Promise.reject(talosUnreachable({ at: '', call: '', reason: '' }, { isTimeout }));
 const [refused, timedOut] = [fails(false), fails(true)];
+const slowEtcd = (state: string) => (_entry: unknown, use: (client: object) => Promise<unknown>) =>
+  use({ etcdStatus: timedOut, services: async () => [{ id: 'etcd', state }] });
 
 it.each([
   ['the VIP refuses the connection', { kube: refused }, false],
@@ -17,6 +19,9 @@ it.each([
     true,
   ],
   ['the API hangs and etcd has no leader', { kube: timedOut, kubeAt: timedOut, talos: async () => ({}) }, false],
+  ['the API and a running etcd are both slow', { kube: timedOut, kubeAt: timedOut, talos: slowEtcd('Running') }, true],
+  ['the API hangs and etcd is not running', { kube: timedOut, kubeAt: timedOut, talos: slowEtcd('Failed') }, false],
+  ['the control plane does not respond at all', { kube: timedOut, kubeAt: timedOut, talos: timedOut }, false],
 ])('decides whether to drain when %s', async (_when, cluster, expected) => {
   const options = { rackFile: { spec: { machines: [{ role: 'controlplane' }] } } };
   expect(await isKubernetesReachable({ cluster, options } as unknown as OpenRack)).toBe(expected);

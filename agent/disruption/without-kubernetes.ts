@@ -15,7 +15,11 @@ export async function isKubernetesReachable({ cluster, options }: OpenRack): Pro
     const ready = await cluster.kubeAt(entry, (client) => client.readyz(signal)).catch(faultFrom);
     if (typeof ready === 'boolean' || !ready.isTimeout) return ready === true;
     const etcd = await cluster.talos(entry, (client) => client.etcdStatus({ signal })).catch(faultFrom);
-    return !('isTimeout' in etcd) && etcd.leader !== undefined;
+    if (!('isTimeout' in etcd)) return etcd.leader !== undefined;
+    if (!etcd.isTimeout) return false;
+    // An overloaded etcd is slow to report its status too, while a member without a leader still responds.
+    const services = await cluster.talos(entry, (client) => client.services({ signal })).catch(faultFrom);
+    return !('isTimeout' in services) && services.some(({ id, state }) => id === 'etcd' && state === 'Running');
   };
   const controlPlanes = options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
   return (await Promise.all(controlPlanes.map(mayServe))).includes(true);
