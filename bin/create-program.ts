@@ -27,6 +27,7 @@ import { addWatchCommand } from './commands/inspect/watch-command.ts';
 import { addApplyCommand } from './commands/install/apply-command.ts';
 import { addInitCommand } from './commands/install/init-command.ts';
 import { addPlanCommand } from './commands/install/plan-command.ts';
+import { addRenderCommand } from './commands/install/render-command.ts';
 import { addSchemaCommand } from './commands/install/schema-command.ts';
 import { addUpCommand } from './commands/install/up-command.ts';
 import { addValidateCommand } from './commands/install/validate-command.ts';
@@ -58,6 +59,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     discover: addDiscoverCommand,
     init: addInitCommand,
     validate: addValidateCommand,
+    render: addRenderCommand,
     schema: addSchemaCommand,
     assets: addAssetsCommand,
     plan: addPlanCommand,

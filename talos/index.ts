@@ -29,18 +29,24 @@ export {
   type TalosVersion,
 } from './client/talos-client.ts';
 export { TalosPool } from './client/talos-pool.ts';
-export { type BuiltInComponents, builtInComponents } from './config/documents/built-in-components.ts';
+export { type BuiltInComponents } from './config/documents/built-in-components.ts';
 export { canReportConnectivity } from './config/documents/connectivity-probe.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';
+export { findMachineMismatches } from './config/find-machine-mismatches.ts';
 export { installerExtensions, installerImage, installerSchematic } from './config/installer-image.ts';
 export type { MachineConfigRequest } from './config/machine-config-request.ts';
 export { checkMaintenanceConfig, renderMaintenanceConfig } from './config/maintenance-config.ts';
-export { checkPatches, type RefusedPatch } from './config/patches/check-patches.ts';
+export { checkPatches, type PatchReport, type RefusedPatch } from './config/patches/check-patches.ts';
 export { patchLayersOf } from './config/patches/config-patches.ts';
 export { fixKnownConfigIssues } from './config/patches/fix-known-issues.ts';
+export { placeholder } from './config/placeholder.ts';
+export { renderConfigForReview } from './config/render-for-review.ts';
 export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
+export { cloneNode } from './document/clone-node.ts';
+export { readYaml } from './document/read-yaml.ts';
 export { contractOf, findContract, type TalosContract } from './document/talos-contract.ts';
+export { yamlLimits } from './document/yaml-limits.ts';
 export { type CertificateAndKey, createCa } from './keys/certificates/certificate.ts';
 export { createAdminKeys, createClientKeys } from './keys/certificates/client-certificate.ts';
 export {
@@ -71,6 +77,7 @@ export {
 export { parseSecretsFile, renderSecretsFile } from './keys/secrets/secrets-file.ts';
 export type { TalosSecrets } from './keys/secrets/talos-secrets.ts';
 export type { TalosKeys } from './keys/talos-keys.ts';
+export { fillVariables, markDecryptedValues } from './patch/fill-variables.ts';
 export { ActivityLog, renderBootActivity } from './reading/activity-log.ts';
 export { compareSchematic } from './reading/compare-schematic.ts';
 export { ConsoleCertificates } from './reading/console-certificates.ts';

@@ -1,4 +1,5 @@
 import { defineStep, done, type Step, todo } from '../../core/plan/step.ts';
+import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { type CaRotation, trustingBoth } from '../../rack/memory/secrets/ca-rotation.ts';
 import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
@@ -82,7 +83,7 @@ async function writeClientConfig(
           endpoints,
           keys: await createAdminKeys(secrets, ports),
         }).text
-      : await createAdminKubeconfig(secrets, { cluster, endpoint: `https://${network.vip}:6443` }, ports);
+      : await createAdminKubeconfig(secrets, { cluster, endpoint: apiEndpoint({ network }) }, ports);
   await ports.files.writeAtomically(path, text, 0o600);
   options.emit({ type: 'file.written', path, what: 'credentials from the new CA' });
 }

@@ -2,6 +2,7 @@ import { dirname } from 'node:path';
 import { faultFrom, viewOf } from '../../core/fault.ts';
 import type { Clock, Files, LargeFiles, Random } from '../../core/ports.ts';
 import type { OnProgress } from '../../core/progress.ts';
+import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
@@ -49,7 +50,7 @@ export async function checkStatus(
 ): Promise<readonly StatusLine[]> {
   const opened = await secrets.read();
   if (opened === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
-  const endpoint = `https://${spec.network.vip}:6443`;
+  const endpoint = apiEndpoint(spec);
   const rotation = await secrets.rotation();
   const kubeconfig = await createAdminKubeconfig(
     trustingBoth(opened, rotation),

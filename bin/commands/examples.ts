@@ -8,6 +8,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   diff: ['diff', 'diff lab.yaml -o json'],
   recover: ['recover --dry-run', 'recover lab.yaml', 'recover --case worker-dead'],
   upgrade: ['upgrade --dry-run', 'upgrade --only kubernetes --dry-run', 'upgrade lab.yaml --machine worker-1'],
+  'render config': ['render config cp-1', 'render config lab.yaml --to rendered', 'render config cp-1 --show-secrets'],
   'check upgrade': ['check upgrade', 'check upgrade lab.yaml -o json'],
   serve: ['serve', 'serve --metrics 127.0.0.1:9464'],
   talosconfig: ['talosconfig --merge', 'talosconfig --role os:reader --days 7 --file reader.talosconfig'],

@@ -1,3 +1,4 @@
+import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isInSubnet } from '../../core/values/ipv4.ts';
 
@@ -12,6 +13,8 @@ export type ImageMirror = Mirror & { readonly registry: string };
  */
 export const mirrorsForTenants = ({ registries, network }: RackSpec): readonly ImageMirror[] =>
   Object.entries(registries?.mirrors ?? {}).flatMap(([registry, mirror]) => {
-    const endpoints = mirror.endpoints.filter((url) => !isInSubnet(URL.parse(url)?.hostname ?? '', network.subnet));
+    const endpoints = mirror.endpoints.filter(
+      (url) => !subnetsOf({ network }).some(({ subnet }) => isInSubnet(URL.parse(url)?.hostname ?? '', subnet)),
+    );
     return endpoints.length === 0 ? [] : { ...mirror, registry, endpoints };
   });

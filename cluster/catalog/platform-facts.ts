@@ -20,6 +20,8 @@ export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
 export interface PlatformFacts {
   readonly dnsDomain: string;
   readonly podSubnet: string;
+  /** Pods and Services also have IPv6 addresses. */
+  readonly isDualStack?: true;
   readonly serviceSubnet: string;
   /** Addresses of the control planes. */
   readonly controlPlanes: readonly string[];
@@ -83,6 +85,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
   return {
     dnsDomain: cluster.dnsDomain,
     podSubnet: cluster.podSubnet,
+    ...(cluster.podSubnet6 === undefined ? {} : { isDualStack: true }),
     serviceSubnet: cluster.serviceSubnet,
     controlPlanes: machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
     nodes,

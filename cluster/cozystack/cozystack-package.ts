@@ -1,3 +1,4 @@
+import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { firstHostOf } from '../catalog/kube-ovn/kube-ovn.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
@@ -25,7 +26,7 @@ export function cozystackPackage(spec: RackSpec): KubeObject {
       serviceCIDR: serviceSubnet,
       kubeovn: { MASTER_NODES: controlPlanes.join(',') },
     },
-    publishing: { apiServerEndpoint: `https://${spec.network.vip}:6443` },
+    publishing: { apiServerEndpoint: apiEndpoint(spec) },
     bundles: { enabledPackages: packages(spec.platform?.with), disabledPackages: packages(spec.platform?.without) },
   };
   const { name, ...kind } = rootPackage;

@@ -1,3 +1,4 @@
+import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { lineageOf, tenantNamespace } from './tenant-path.ts';
@@ -53,7 +54,14 @@ export function tenantPolicy(path: string, { network, machines }: RackSpec): Kub
         // Only this port, because Talos and etcd listen on the same machines.
         { toEntities: ['kube-apiserver'], toPorts: ports([6443, 'TCP']) },
         { toEndpoints: [inNamespace('seaweedfs')], toPorts: ports([8333, 'TCP']) },
-        { toCIDRSet: [{ cidr: '0.0.0.0/0', except: [...new Set([network.subnet, ...controllers])] }] },
+        {
+          toCIDRSet: [
+            {
+              cidr: '0.0.0.0/0',
+              except: [...new Set([...subnetsOf({ network }).map(({ subnet }) => subnet), ...controllers])],
+            },
+          ],
+        },
       ],
     },
   };

@@ -1,8 +1,10 @@
 import { checkOverlaps, checkPorts, checkSubnet, checkUniqueness } from './checks/check-addresses.ts';
 import { checkBoot } from './checks/check-boot.ts';
 import { checkBootMethod } from './checks/check-boot-method.ts';
+import { checkEncryption, checkImages } from './checks/check-images.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
 import { checkPower } from './checks/check-power.ts';
+import { checkDualStack, checkEndpoint } from './checks/check-routing.ts';
 import { checkPools, checkStorageSettings } from './checks/check-storage.ts';
 import { checkVersions } from './checks/check-versions.ts';
 import type { ReportIssue } from './checks/report-issue.ts';
@@ -13,7 +15,11 @@ export { renderPath } from './checks/report-issue.ts';
 
 const checks = [
   checkVersions,
+  checkImages,
+  checkEncryption,
   checkSubnet,
+  checkEndpoint,
+  checkDualStack,
   checkOverlaps,
   checkPorts,
   checkBoot,

@@ -3,18 +3,31 @@ import { backupSettings } from './keys/backups.ts';
 import { bootSettings, type MachineBoot } from './keys/boot.ts';
 import { type ConfigPatchSpec, layeredPatches } from './keys/config-patch.ts';
 import type { DiskMatch, DiskSelector } from './keys/disk-selector.ts';
+import { type Encryption } from './keys/encryption.ts';
 import { fluxSource } from './keys/flux-source.ts';
 import { agentSettings, alertSettings, hook } from './keys/hooks.ts';
 import { type FailureDomain, type MachineEntry, machineClass, machineEntry, type Role } from './keys/machine-entry.ts';
 import type { MachineNetwork } from './keys/machine-network.ts';
 import { platformSettings } from './keys/platform.ts';
 import { registries } from './keys/registries.ts';
-import { dnsLabel, imageReference, ipv4, subnet } from './keys/scalars.ts';
+import { dnsLabel, dnsName, imageReference, ipAddress, ipv4, ipv6, ipv6Prefix, subnet } from './keys/scalars.ts';
 import { storageSettings } from './keys/storage.ts';
 import { talosSettings } from './keys/talos-settings.ts';
 import type { PoolSpec } from './pools-of.ts';
 
 export { minorOf, supportedTalosMinors } from './supported-versions.ts';
+
+const routedSubnet = z.strictObject({
+  subnet: subnet.describe('Subnet, such as 10.0.1.0/24. DHCP relays in it are answered.'),
+  gateway: ipv4.describe('Default gateway of its machines.'),
+  gateway6: ipv6.optional().describe('IPv6 default gateway of its machines.'),
+});
+
+const endpoint = z
+  .string()
+  .refine((text) => /^https:\/\/([a-z0-9.-]+|\[[0-9a-f:]+\]):[1-9]\d*$/.test(text) && URL.canParse(text), {
+    error: 'must be an https URL with a port and no path, such as https://api.example.com:6443',
+  });
 
 /** The per-key schema of the rack file. Cross-field validation is in check-rack-spec.ts. */
 export const rackShape = z.strictObject({
@@ -33,11 +46,20 @@ export const rackShape = z.strictObject({
   network: z
     .strictObject({
       interface: z.string().min(1).describe('Network interface on this host to serve network boots on.'),
-      subnet: subnet.describe('Subnet that contains all machine addresses.'),
+      subnet: subnet.describe('Subnet of the machines, and of this host. List further ones under subnets.'),
       gateway: ipv4.optional().describe('Default gateway. Omit for an isolated network.'),
-      nameservers: z.array(ipv4).default([]).describe('DNS servers.'),
+      gateway6: ipv6.optional().describe('IPv6 default gateway, for machines that have address6.'),
+      subnets: z
+        .array(routedSubnet)
+        .optional()
+        .describe('Further subnets behind routers. A machine is in the one that holds its address.'),
+      domain: dnsName.optional().describe('Domain of the hostnames. Node names stay unqualified.'),
+      nameservers: z.array(ipAddress).default([]).describe('DNS servers.'),
       timeServers: z.array(z.string().min(1)).default([]).describe('NTP servers.'),
-      vip: ipv4.describe('Control plane VIP: the address of the Kubernetes API.'),
+      vip: ipv4.optional().describe('Control plane VIP. Without endpoint, it is the address of the Kubernetes API.'),
+      endpoint: endpoint
+        .optional()
+        .describe('URL of the Kubernetes API: a DNS name or a load balancer, with or without a VIP.'),
       trustedBecause: z
         .string()
         .trim()
@@ -52,26 +74,42 @@ export const rackShape = z.strictObject({
   cluster: z
     .strictObject({
       /** With `none`, Flux installs the CNI and nodes are NotReady until then. */
-      cni: z.enum(['none', 'flannel']).default('none').describe('CNI. With none, Flux installs it.'),
+      cni: z
+        .enum(['none', 'flannel'])
+        .default('none')
+        .describe('CNI. With none, Flux installs it, and kube-proxy is off unless kubeProxy is true.'),
+      kubeProxy: z
+        .boolean()
+        .optional()
+        .describe('Run kube-proxy. By default it runs with flannel, and not with cni: none.'),
       podSubnet: subnet.default('10.244.0.0/16').describe('Pod CIDR.'),
       serviceSubnet: subnet.default('10.96.0.0/16').describe('Service CIDR.'),
+      podSubnet6: ipv6Prefix.optional().describe('IPv6 pod CIDR of a dual-stack cluster: /48 to /64.'),
+      serviceSubnet6: ipv6Prefix.optional().describe('IPv6 Service CIDR of a dual-stack cluster: /108 to /124.'),
       dnsDomain: z.string().min(1).default('cluster.local').describe('Cluster DNS domain.'),
       scheduleOnControlPlanes: z.boolean().default(true).describe('Whether control planes run workloads.'),
       kubeletSubnets: z
         .array(subnet)
         .min(1)
         .optional()
-        .describe('Subnets that kubelets pick the node IP from. Defaults to network.subnet.'),
+        .describe('Subnets that kubelets pick the node IP from. Defaults to the subnet of each machine.'),
       etcdSubnets: z
         .array(subnet)
         .min(1)
         .optional()
-        .describe('Subnets for etcd peer traffic. Defaults to network.subnet.'),
+        .describe('Subnets for etcd peer traffic. Defaults to the subnet of each machine.'),
     })
     .prefault({})
     .describe('Kubernetes networks and scheduling.'),
   registries: registries.optional().describe('Image registry mirrors.'),
   patches: layeredPatches.optional().describe('Machine config patches, for all machines or by role.'),
+  variablesFile: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'YAML file, usually encrypted with sops, with values for ${NAME} in patches. The environment takes precedence.',
+    ),
   classes: z.record(dnsLabel, machineClass).optional().describe('Named sets of settings shared by several machines.'),
   machines: z.array(machineEntry).default([]).describe('Individually listed machines.'),
   flux: z
@@ -124,6 +162,12 @@ export interface MachineSpec {
   readonly fingerprint?: string | undefined;
   /** Its address after the install. */
   readonly address: string;
+  readonly address6?: string | undefined;
+  readonly domain?: string | undefined;
+  /** Set only if its image differs from the rack's; use `talosOf`. */
+  readonly talos?: MachineEntry['talos'];
+  readonly architecture?: MachineEntry['architecture'];
+  readonly encryption?: Encryption | undefined;
   /** The install disk; never one of its storage disks. */
   readonly disk: DiskSelector;
   readonly class?: string | undefined;

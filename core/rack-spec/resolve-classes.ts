@@ -21,6 +21,7 @@ export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefin
   const written = { storage: storage ?? of?.storage };
   const pools = poolsOf(written);
   return {
+    ...inheritedKeys(of),
     ...own,
     ...requiredKeys(role ?? of?.role, disk ?? of?.disk, written.storage && pools.flatMap(({ disks }) => disks)),
     ...(declaresPools(written) && { pools }),
@@ -29,6 +30,13 @@ export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefin
     ...mergeKey('boot', of?.boot, boot),
   };
 }
+
+const inheritedKeys = ({ domain, talos, architecture, encryption }: ClassSpec = {}): Partial<MachineSpec> => ({
+  ...(domain && { domain }),
+  ...(talos && { talos }),
+  ...(architecture && { architecture }),
+  ...(encryption && { encryption }),
+});
 
 /** Validation guarantees that role and disk are set. */
 function requiredKeys(role: Role | undefined, disk: DiskMatch | undefined, storage: readonly DiskMatch[] | undefined) {

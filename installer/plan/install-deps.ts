@@ -1,6 +1,8 @@
 import { Fault } from '../../core/fault.ts';
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
+import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import { talosOf } from '../../core/rack-spec/talos-of.ts';
 import { noKeys } from '../../rack/access/cluster-access.ts';
 import type { EtcdView } from '../../rack/access/etcd-state.ts';
 import { readEtcdState } from '../../rack/access/etcd-state.ts';
@@ -69,7 +71,6 @@ export function installDeps(
   const written = (what: string) => (path: string) => emit({ type: 'file.written', path, what });
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');
   const endpoints = controlPlanes.map((entry) => entry.address);
-  const schematic = installerSchematic(spec);
 
   return {
     spec,
@@ -84,6 +85,7 @@ export function installDeps(
     machine: (name) => {
       const entry = spec.machines.find((one) => one.name === name);
       if (entry === undefined) throw new Error(`the rack file has no machine ${name}`);
+      const schematic = installerSchematic(talosOf(spec, entry));
       const blockers = describeBlockers(checksOf(planned, name));
       return {
         entry,
@@ -141,8 +143,7 @@ export function installDeps(
       what: 'kubeconfig',
       path: accessFiles.kubeconfig,
       files,
-      isCurrent: async (text) =>
-        isForCluster(text, (await secrets.read())?.kubernetesCa.crt, [`https://${spec.network.vip}:6443`]),
+      isCurrent: async (text) => isForCluster(text, (await secrets.read())?.kubernetesCa.crt, [apiEndpoint(spec)]),
       // Any control plane can generate it, and one may be down.
       make: (signal) => queryAny(controlPlanes, (entry) => talos(entry, (client) => client.kubeconfig({ signal }))),
       onWritten: written('Kubernetes API credentials'),

@@ -68,7 +68,10 @@ export const diskChecks: readonly MachineCheck[] = [
         case 'one':
           return pass(`The install disk is ${renderDisk(choice.disk)}.`);
         case 'nameless':
-          return fail(`${renderDisk(choice.disk)} has no unique serial or WWID.`, 'Use a disk that has one.');
+          return fail(
+            `${renderDisk(choice.disk)} has no unique serial or WWID.`,
+            'Use a disk that has one. A disk that has neither can be selected by its slot.',
+          );
         case 'several':
           return fail(
             `The selector matches ${choice.disks.length} disks: ${choice.disks.map(renderDisk).join('; ')}.`,

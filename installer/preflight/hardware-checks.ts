@@ -1,4 +1,5 @@
 import { minorOf } from '../../core/rack-spec/rack-spec.ts';
+import { talosOf } from '../../core/rack-spec/talos-of.ts';
 import { plural } from '../../core/values/plural.ts';
 import { fail, type MachineCheck, type MachineSubject, notReachableYet, pass, unknown } from './check.ts';
 
@@ -66,13 +67,19 @@ export const hardwareChecks: readonly MachineCheck[] = [
       const { spec, entry, talos } = subject;
       if (talos === undefined) return notReachableYet(entry.name);
       const isOn = talos.hardware?.secureBoot;
-      const isSigned = spec.talos.secureBoot === true || /secureboot/.test(spec.talos.installer ?? '');
+      const { secureBoot, installer = '' } = talosOf(spec, entry).talos;
+      const isSigned = secureBoot === true || /secureboot/.test(installer);
       if (isOn === undefined)
         return unknown(`The Secure Boot state is unknown: ${whyUnknown(subject, 'secureBoot')}.`, inventoryHint);
       if (isOn && !isSigned)
         return fail(
           'Secure Boot is on, but the installer is not signed: the machine would not boot from its disk.',
           'Set talos.secureBoot in the rack file, or disable Secure Boot.',
+        );
+      if (!isOn && entry.encryption?.tpm === true)
+        return fail(
+          'Secure Boot is off, so a disk encryption key in the TPM would not be protected.',
+          'Enable Secure Boot and the TPM in the firmware, or remove encryption.tpm.',
         );
       if (!isOn && isSigned)
         return pass('Secure Boot is off. The signed installer still boots, but its signatures are not enforced.');

@@ -1,3 +1,4 @@
+import { talosOf } from '../../core/rack-spec/talos-of.ts';
 import { installerExtensions, installerSchematic, kernelModules } from '../../talos/index.ts';
 import { fail, type MachineCheck, notReachableYet, pass, unknown } from './check.ts';
 
@@ -13,12 +14,12 @@ export const imageChecks: readonly MachineCheck[] = [
         return unknown(`The extensions of the booted Talos are unknown: ${why}.`, compareHint);
       }
       const { schematic: booted, extensions } = talos.image;
-      const wanted = installerSchematic(spec);
+      const wanted = installerSchematic(talosOf(spec, entry));
       const toInstall = wanted === undefined ? 'the default installer' : `the schematic ${wanted}`;
       if (wanted !== undefined && booted === wanted) return pass(`It booted ${toInstall}, which will be installed.`);
       if (extensions.length === 0) return pass(`It booted without extensions; ${toInstall} will be installed.`);
       const has = `It booted with ${extensions.join(', ')}${booted === undefined ? '' : ` (schematic ${booted})`}`;
-      const known = installerExtensions(spec);
+      const known = installerExtensions(talosOf(spec, entry));
       if (known !== undefined) {
         const missing = extensions.filter((name) => !known.includes(name));
         if (missing.length === 0) return pass(`${has}; ${toInstall} includes them.`);
@@ -36,7 +37,7 @@ export const imageChecks: readonly MachineCheck[] = [
       if (talos === undefined) return notReachableYet(entry.name);
       const { version } = spec.talos;
       if (!loadsNothingOnDemand.test(version)) return pass(`Talos ${version} loads the DRBD modules on demand.`);
-      const extensions = installerExtensions(spec) ?? talos.image?.extensions;
+      const extensions = installerExtensions(talosOf(spec, entry)) ?? talos.image?.extensions;
       if (extensions === undefined) {
         return unknown(
           `It is unknown whether the image includes DRBD, and Talos ${version} would not load all of its modules.`,

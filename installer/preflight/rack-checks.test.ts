@@ -39,6 +39,10 @@ const ownClock = (isSynchronized: boolean | undefined, aheadOfServer?: number): 
     },
   },
 });
+const workerLink = (name: string) => (spec: RackSpec) => ({
+  ...spec,
+  patches: { worker: [{ inline: `machine: {network: {interfaces: [{interface: ${name}, mtu: 9000}]}}` }] },
+});
 const ours = observationOf(1, { mode: 'configured', stage: 'running' });
 
 const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, RegExp])[] = [
@@ -47,6 +51,9 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, Re
   ['failure-domains', 'pass', { spec: domains('a', 'b', 'c', 'a') }, /No single rack/],
   ['failure-domains', 'fail', { spec: domains('a', 'a', 'b', 'b') }, /Losing rack a would lose etcd quorum/],
   ['failure-domains', 'unknown', {}, /No failureDomain is set for cp-1, cp-2, cp-3/],
+  ['machine-configs', 'pass', { spec: workerLink('eno1') }, /match the links/],
+  ['machine-configs', 'fail', { spec: workerLink('eth7') }, /link eth7 not found/],
+  ['machine-configs', 'unknown', { observations: [observationOf(1)] }, /cp-2.* have not been read/],
   ['subnets', 'pass', {}, /do not overlap/],
   [
     'subnets',

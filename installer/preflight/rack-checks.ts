@@ -1,3 +1,4 @@
+import { subnetOf } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import {
   isHostOf,
@@ -10,6 +11,7 @@ import {
 import { plural } from '../../core/values/plural.ts';
 import { resolveMachine } from '../../rack/machines/matching/resolve-machines.ts';
 import { fail, pass, type RackCheck, type RackSubject, unknown } from './check.ts';
+import { configCheck } from './config-check.ts';
 import { localClockCheck } from './local-clock-check.ts';
 import { nodeAgentCheck } from './node-agent-check.ts';
 
@@ -75,7 +77,9 @@ export const rackChecks: readonly RackCheck[] = [
     id: 'vip',
     title: 'the VIP is unused and in the subnet',
     judge: ({ spec, rack, probes: { vip } }) => {
-      const { vip: address, subnet } = spec.network;
+      const { vip: address } = spec.network;
+      if (address === undefined) return pass('The rack has no VIP: the Kubernetes API is at network.endpoint.');
+      const { subnet } = subnetOf(spec, address);
       const range = parseIpv4Subnet(subnet);
       const value = parseIpv4(address);
       if (range === undefined || value === undefined || !isHostOf(range, value))
@@ -94,6 +98,7 @@ export const rackChecks: readonly RackCheck[] = [
       return fail(`${address} is in use by ${vip.mac}.`, hint);
     },
   },
+  configCheck,
   localClockCheck,
   {
     id: 'gateway',
@@ -144,7 +149,11 @@ export const rackChecks: readonly RackCheck[] = [
         );
       const said = network.nameservers.map((server) => [server, dns.answers.get(server)] as const);
       for (const [server, answer] of said) {
-        if (answer === undefined) return unknown(`${server} was not queried.`, 'Run the command again.');
+        if (answer === undefined)
+          return unknown(
+            `${server} was not queried.`,
+            server.includes(':') ? 'Test it from a host with IPv6.' : 'Run the command again.',
+          );
         if (answer.kind === 'silent')
           return fail(`The DNS server ${server} is unreachable.`, 'Correct network.nameservers, or start the server.');
         if (answer.kind === 'wildcard')
@@ -178,19 +187,19 @@ export const rackChecks: readonly RackCheck[] = [
     title: 'the machines are on one network',
     judge: ({ spec, rack, probes: { roundTrips } }: RackSubject) => {
       if (spec.machines.length === 1) return pass('There is one machine.');
-      const range = parseIpv4Subnet(spec.network.subnet);
       // A machine whose address will be on a VLAN may boot in another network.
       const outside = spec.machines.flatMap((entry) => {
         const resolution = resolveMachine(entry, spec, rack);
         const address = resolution.kind === 'found' ? resolution.machine.talos?.address : undefined;
         const value = address === undefined ? undefined : parseIpv4(address);
+        const range = parseIpv4Subnet(subnetOf(spec, entry.address).subnet);
         const isElsewhere = range !== undefined && value !== undefined && !subnetContains(range, value);
         return isElsewhere && entry.network?.vlan === undefined ? [`${entry.name} at ${address}`] : [];
       });
       const hint = 'Check the switches and cables between them.';
       if (outside.length > 0)
         return fail(
-          `${outside.join(', ')}: outside ${spec.network.subnet}, where all machines will have their addresses.`,
+          `${outside.join(', ')}: outside ${spec.network.subnets === undefined ? spec.network.subnet : 'their subnets'}, where the machines will have their addresses.`,
           'Check the VLAN of their switch ports, or correct network.subnet.',
         );
       const longest = Math.max(0, ...(roundTrips?.values() ?? []));

@@ -8,7 +8,7 @@ import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { leftoverInstall, powerCycleRequired } from '../../rack/machines/machine-faults.ts';
 import type { FindMachine } from '../../rack/machines/matching/find-machine.ts';
-import { type DiskId, idOf, resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
+import { type DiskId, resolveDisk, systemIdOf } from '../../rack/machines/matching/resolve-disk.ts';
 import { decodeMachineHistory, encodeMachineSnapshot, installStepId } from '../../rack/memory/machine-history.ts';
 import { compareSchematic, renderBootActivity } from '../../talos/index.ts';
 import type { InstallProgress } from './install-progress.ts';
@@ -129,7 +129,7 @@ export function installMachine(options: InstallMachine): Step {
     const resolution = resolveDisk(entry.disk, disks);
     const expected =
       approved ?? (resolution.kind === 'one' ? resolution.id : `the disk matching its selector (${resolution.kind})`);
-    const actual = idOf(disk, disks) ?? disk.path;
+    const actual = systemIdOf(disk, disks) ?? disk.path;
     if (actual !== expected) throw wrongSystemDisk({ name, expected, actual });
     if (version !== talosVersion) throw wrongVersion({ name, expected: talosVersion, actual: version });
     // A machine that reports no schematic is accepted. One that reports a schematic must have the requested one.

@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { defineFault } from '../../core/fault.ts';
 import type { Clock, Files, Random } from '../../core/ports.ts';
+import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import {
   createAdminKubeconfig,
@@ -72,7 +73,7 @@ export async function writeKubeconfig(
   const opened = await decryptSecrets(spec, secrets);
   const existing = await ports.files.readText(path);
   if (existing !== undefined && !isKubeconfigOf(existing, opened.kubernetesCa.crt)) throw foreignFile({ path });
-  const endpoint = `https://${spec.network.vip}:6443`;
+  const endpoint = apiEndpoint(spec);
   const text = await createAdminKubeconfig(opened, { cluster: spec.name, endpoint, hours }, ports);
   await ports.files.writeAtomically(path, text, 0o600);
 }
@@ -85,7 +86,7 @@ export async function mergeIntoKubeconfig(
   { spec, secrets, path, hours }: AccessRequest,
   ports: AccessPorts & { readonly files: Pick<Files, 'makeDirectory'> },
 ): Promise<string> {
-  const request = { cluster: spec.name, endpoint: `https://${spec.network.vip}:6443`, hours };
+  const request = { cluster: spec.name, endpoint: apiEndpoint(spec), hours };
   const ours = await createAdminKubeconfig(await decryptSecrets(spec, secrets), request, ports);
   const { text, context } = mergeKubeconfig((await ports.files.readText(path)) ?? '', ours);
   await ports.files.makeDirectory(dirname(path), 0o700);

@@ -9,7 +9,7 @@ export const excludedAddresses = ({
   network,
   machines,
 }: Pick<RackSpec, 'boot' | 'network' | 'machines'>): readonly string[] => [
-  network.vip,
+  ...(network.vip === undefined ? [] : [network.vip]),
   ...machines.flatMap(({ address, bmc }) => [
     ...(boot.dhcp === 'firmware' ? [address] : []),
     ...(bmc === undefined ? [] : [bmc.address]),

@@ -3,7 +3,7 @@ import { machineIdOf } from '../../core/machines/machine.ts';
 import { machineWithMac, type Rack } from '../../core/machines/rack.ts';
 import type { Clock, Files, Network, Random } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { parseIpv4 } from '../../core/values/ipv4.ts';
+import { isInSubnet, parseIpv4 } from '../../core/values/ipv4.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { type DhcpMode, openDhcpServer } from '../../pxe/index.ts';
 import { matchesEntry, reasonToHold } from '../machines/matching/resolve-machines.ts';
@@ -64,16 +64,13 @@ export async function openDhcp(
         subnet: net.subnet,
         pool: rangeOf(boot.pool ?? ''),
         ...(net.gateway === undefined ? {} : { gateway: net.gateway }),
-        reservations: onlyFirmware
-          ? []
-          : spec.machines.flatMap(({ mac, address, name }) =>
-              mac === undefined ? [] : [{ mac, address, hostName: name }],
-            ),
+        reservations: onlyFirmware ? [] : reservationsIn(spec, net.subnet),
       },
       ...boot.relayedPools.map(({ subnet, addresses, gateway }) => ({
         ...shared,
         subnet,
         pool: rangeOf(addresses),
+        reservations: reservationsIn(spec, subnet),
         ...(gateway === undefined ? {} : { gateway }),
       })),
     ],
@@ -85,3 +82,8 @@ function rangeOf(text: string): { readonly first: string; readonly last: string 
   const [first = '', last = ''] = text.split('-').map((part) => part.trim());
   return { first, last };
 }
+
+const reservationsIn = ({ machines }: RackSpec, subnet: string) =>
+  machines.flatMap(({ mac, address, name }) =>
+    mac !== undefined && isInSubnet(address, subnet) ? [{ mac, address, hostName: name }] : [],
+  );

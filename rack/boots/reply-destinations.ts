@@ -1,4 +1,5 @@
 import type { NetworkInterface } from '../../core/ports.ts';
+import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../core/values/ipv4.ts';
 
@@ -9,7 +10,7 @@ export function allowedReplyDestinations(
 ): (address: string) => boolean {
   const served = interfaces.filter(({ name }) => name === network.interface || boot.interfaces.includes(name));
   const subnets = [
-    network.subnet,
+    ...subnetsOf({ network }).map(({ subnet }) => subnet),
     ...boot.relayedPools.map(({ subnet }) => subnet),
     ...served.flatMap(({ ipv4 }) => ipv4.map(({ address, prefixLength }) => `${address}/${prefixLength}`)),
   ].flatMap((text) => parseIpv4Subnet(text) ?? []);

@@ -1,10 +1,10 @@
 import { defineFault, faultFrom } from '../../core/fault.ts';
 import type { Machine } from '../../core/machines/machine.ts';
-import type { Files } from '../../core/ports.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import { addMachineEntry } from '../file/add-entry.ts';
 import { loadRackFile } from '../file/load-rack-file.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
+import { type SourceFiles } from '../file/read-source-text.ts';
 import { entriesOf } from '../machines/matching/resolve-machines.ts';
 import { type EntryValues, renderEntry } from './render-entry.ts';
 
@@ -59,7 +59,7 @@ interface Acceptance {
  */
 export async function acceptMachine(
   { rackFile, text, directory, seen, mac, words }: Acceptance,
-  files: Pick<Files, 'readText'>,
+  files: SourceFiles,
 ): Promise<AcceptedMachine> {
   const { file, spec } = rackFile;
   const machine = seen.find(({ macs }) => macs.includes(mac));
@@ -71,7 +71,7 @@ export async function acceptMachine(
   const added = addMachineEntry(text, entry);
   if (added === undefined) throw entryInvalid({ entry, why: 'The machines key is not a block-style YAML list.' });
   try {
-    await loadRackFile({ file, text: added, directory }, files);
+    await loadRackFile({ file, text: added, directory }, files, { allowsMissing: true });
   } catch (thrown) {
     const fault = faultFrom(thrown);
     if (fault.kind === 'bug') throw fault;

@@ -4,7 +4,7 @@ import { blocked, done, type Plan, type Verdict } from '../../core/plan/step.ts'
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isRefused } from '../../core/values/is-refused.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
-import { invalidRackFileFault } from '../file/parse-rack-file.ts';
+import { invalidRackFileFault } from '../file/rack-file-faults.ts';
 import { explainDiskMismatch, renderDiskSelector } from '../machines/explain-disk-mismatch.ts';
 import { addressesNearby } from '../machines/inventory/scan-subnets.ts';
 import type { ReadFailure } from '../machines/inventory/watch-rack.ts';

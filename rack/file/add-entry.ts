@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isSeq, parseDocument } from 'yaml';
+import { readYaml } from '../../talos/index.ts';
 
 /**
  * Appends a machine to the text of a rack file, preserving every other character. `entry` holds its lines, indented by
@@ -33,4 +34,5 @@ function ifOnlyAppended(before: string, after: string): string | undefined {
     : undefined;
 }
 
-const valuesOf = (text: string) => parseDocument(text).toJS() as { readonly machines?: readonly unknown[] };
+const valuesOf = (text: string) =>
+  (readYaml(text, 'core').documents[0]?.toJS() ?? {}) as { readonly machines?: readonly unknown[] };

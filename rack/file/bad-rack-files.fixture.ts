@@ -182,14 +182,14 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
       { path: 'machines[1].disk', line: 26, says: /minSizeGB above maxSizeGB/ },
     ],
     [
-      'a number instead of a string',
-      (text) => text.replace('serial: S1', 'serial: 123'),
-      { path: 'machines[0].disk.serial', line: 21, says: /must be a string \(put it in quotes\)/ },
+      'a list instead of a string',
+      (text) => text.replace('serial: S1', 'serial: [1]'),
+      { path: 'machines[0].disk.serial', line: 21, says: /must be a single value/ },
     ],
     [
       'a missing key',
       (text) => text.replace('  interface: eno1\n', ''),
-      { path: 'network.interface', line: 8, says: /is missing; allowed: a string/ },
+      { path: 'network.interface', line: 8, says: /is missing; allowed: a single value/ },
     ],
     [
       'an unknown role',
@@ -209,7 +209,7 @@ export const badRackFiles: readonly [string, (text: string) => string, { path: s
     [
       'a duplicate key',
       (text) => text.replace('kind: Rack', 'kind: Rack\nkind: Rack'),
-      { path: '', line: 3, says: /Map keys must be unique/ },
+      { path: '', line: 3, says: /defines the key kind twice/ },
     ],
     [
       'an undefined class',

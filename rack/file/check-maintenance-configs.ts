@@ -1,6 +1,6 @@
 import type { SourceLocation } from '../../core/fault.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
-import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { checkMaintenanceConfig } from '../../talos/index.ts';
 import { maintenanceConfigOf } from './boot-settings.ts';
 
@@ -29,8 +29,12 @@ export function maintenanceProblems(
     return piece;
   });
   if (problems.length > 0) return problems;
+  const seen = new Set<string | undefined>();
+  // Machines without documents of their own share the config of their class.
+  const isNew = (entry: MachineSpec) =>
+    entry.maintenanceConfig !== undefined || (!seen.has(entry.class) && seen.add(entry.class));
   return spec.machines.flatMap((entry, index) =>
-    checkMaintenanceConfig(maintenanceConfigOf(spec, entry), version)
+    (isNew(entry) ? checkMaintenanceConfig(maintenanceConfigOf(spec, entry), version) : [])
       .slice(0, 1)
       .map(({ document, message }) => ({
         place: place(['machines', index]),

@@ -37,11 +37,11 @@ async function refusalOf(text: string, files: Readonly<Record<string, string>> =
 describe('loadRackFile', () => {
   it('loads patches from files and preserves the text of inline patches', async () => {
     const inline =
-      '    - file: all.yaml\n    - inline:\n        machine:\n          files: [{ path: /x, permissions: 0644 }]\n';
+      '    - file: all.yaml\n    - inline:\n        machine:\n          files: [{ op: create, path: /var/x, permissions: 0644 }]\n';
     const { spec } = await load(rack({ all: inline }), { '/rack/all.yaml': 'machine:\n  sysctls: {}\n' });
     expect(spec.patches?.all).toEqual([
       { file: 'all.yaml', inline: 'machine:\n  sysctls: {}\n' },
-      { inline: 'machine:\n  files: [{ path: /x, permissions: 0644 }]\n' },
+      { inline: 'machine:\n  files: [{ op: create, path: /var/x, permissions: 0644 }]\n' },
     ]);
   });
 
@@ -88,11 +88,6 @@ describe('loadRackFile', () => {
       'a different hostname',
       'apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: mine\n',
       { path: 'hostname', line: 3, column: 1, says: /must not change the hostname/ },
-    ],
-    [
-      'a JSON patch on a multi-document config',
-      '- op: remove\n  path: /cluster\n',
-      { path: '', line: 1, column: 1, says: /supports only for single-document configs/ },
     ],
   ])('rejects a patch with %s and locates it in the patch file', async (_what, patch, { says, ...place }) => {
     const fault = await refusalOf(rack(), { '/rack/all.yaml': patch });
@@ -193,10 +188,13 @@ describe('loadRackFile', () => {
     });
   });
 
-  it.each(['three-nodes', 'storage-rack'])('loads examples/%s with its patches', async (name) => {
-    const directory = join(import.meta.dirname, '../..', 'examples', name);
-    const text = readFileSync(join(directory, 'rack.yaml'), 'utf8');
-    const readText = (path: string) => Promise.resolve(readFileSync(path, 'utf8'));
-    await expect(loadRackFile({ file: 'rack.yaml', text, directory }, { readText })).resolves.toBeDefined();
-  });
+  it.each(['three-nodes', 'storage-rack', 'routed-site', 'gpu-rack'])(
+    'loads examples/%s with its patches',
+    async (name) => {
+      const directory = join(import.meta.dirname, '../..', 'examples', name);
+      const text = readFileSync(join(directory, 'rack.yaml'), 'utf8');
+      const readText = (path: string) => Promise.resolve(readFileSync(path, 'utf8'));
+      await expect(loadRackFile({ file: 'rack.yaml', text, directory }, { readText })).resolves.toBeDefined();
+    },
+  );
 });

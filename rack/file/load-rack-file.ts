@@ -1,13 +1,17 @@
-import { resolve } from 'node:path';
 import type { SourceLocation } from '../../core/fault.ts';
-import type { Files } from '../../core/ports.ts';
-import { mapPatches } from '../../core/rack-spec/map-patches.ts';
+import { clusterSubnetProblems, defaultNodeMask } from '../../core/rack-spec/checks/cluster-subnet-problems.ts';
+import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
+import { type RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { isInSubnet } from '../../core/values/ipv4.ts';
 import { selectorProblem } from './classes/class-selector.ts';
-import { invalidRackFileFault, parseRackDocument, type RackFile } from './parse-rack-file.ts';
+import { loadPatches } from './load-patches.ts';
+import type { SecretSources } from './load-variables.ts';
+import { parseRackDocument, type RackFile } from './parse-rack-file.ts';
 import { loadPlatformValues } from './platform/load-platform-values.ts';
 import { withPlatformPatches } from './platform/platform-patches.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
-import type { PatchText } from './validate-patches.ts';
+import { invalidRackFileFault } from './rack-file-faults.ts';
+import type { SourceFiles } from './read-source-text.ts';
 
 export interface RackFileSource {
   /** The file name as the operator gave it. */
@@ -23,50 +27,42 @@ export interface RackFileSource {
  */
 export async function loadRackFile(
   { file, text, directory }: RackFileSource,
-  files: Pick<Files, 'readText'>,
+  files: SourceFiles,
+  secrets: SecretSources = {},
 ): Promise<RackFile> {
   const { document, parsed } = parseCached(file, text);
   const invalidSelectors = selectorProblems(parsed);
   if (invalidSelectors.length > 0) throw invalidRackFileFault(file, invalidSelectors);
-  const names = new Set<string>();
-  mapPatches(parsed.spec, (patch) => {
-    if (patch.file !== undefined) names.add(patch.file);
-    return patch;
-  });
-  const texts = new Map<string, string | undefined>();
-  for (const name of names) texts.set(name, await files.readText(resolve(directory, name)));
-
-  const withValues = await loadPlatformValues(parsed.spec, directory, files);
-  const problems = withValues.problems.map(({ path, message }) => ({ place: document.place(path), message }));
-  const sources = new Map<string, PatchText>();
-  const spec = mapPatches(withValues.spec, (patch, path) => {
-    if (patch.file === undefined) {
-      const { firstLine = 1 } = document.source([...path, 'inline']) ?? {};
-      const { path: where } = document.place(path);
-      sources.set(where, { file, lines: text.split('\n'), firstLine, path: where });
-      return patch;
-    }
-    const content = texts.get(patch.file);
-    if (content === undefined) {
-      const message = `file ${patch.file} not found (paths are relative to the rack file)`;
-      problems.push({ place: document.place([...path, 'file']), message });
-    }
-    sources.set(document.place(path).path, {
-      file: patch.file,
-      lines: (content ?? '').split('\n'),
-      firstLine: 1,
-      path: '',
-    });
-    return { ...patch, inline: content ?? '{}' };
-  });
-  if (problems.length === 0 && sources.size > 0) {
-    // Imported lazily: it loads the full Talos config schema, which most rack files do not need.
-    const { validatePatches } = await import('./validate-patches.ts');
-    problems.push(...validatePatches(spec, sources, document.place));
+  const patched = await loadPatches({ parsed, document, directory }, files, secrets);
+  const { spec, problems: ofValues } = await loadPlatformValues(patched.spec, directory, files);
+  const problems = [
+    ...ofValues.map(({ path, message }) => ({ place: document.place(path), message })),
+    ...patched.problems,
+  ];
+  if (problems.length > 0) throw invalidRackFileFault(file, problems);
+  // Imported lazily: it loads the full Talos config schema, which most rack files do not need. Placeholders for
+  // missing secrets could not pass it.
+  const findings =
+    patched.sources.size === 0 || patched.missing.length > 0
+      ? undefined
+      : (await import('./validate-patches.ts')).validatePatches(spec, patched.sources, document.place);
+  problems.push(...(findings?.problems ?? []));
+  if (problems.length === 0 && patched.missing.length === 0) {
+    const subnets = findings?.subnets ?? { ...spec.cluster, nodeMask: defaultNodeMask };
+    for (const { key, message } of clusterSubnetProblems(spec, subnets))
+      problems.push({ place: document.place(['cluster', key]), message: `${spec.cluster[key]} ${message}` });
   }
   if (problems.length > 0) throw invalidRackFileFault(file, problems);
-  return { ...parsed, spec: withPlatformPatches(spec) };
+  const warnings = [...gatewayWarnings(spec), ...patched.missing, ...(findings?.warnings ?? [])];
+  return { ...parsed, spec: withPlatformPatches(spec), warnings };
 }
+
+const gatewayWarnings = (spec: RackSpec): string[] =>
+  subnetsOf(spec).flatMap(({ subnet, gateway }) =>
+    gateway === undefined || isInSubnet(gateway, subnet)
+      ? []
+      : `the gateway ${gateway} is outside ${subnet}, so machines get an on-link route to it`,
+  );
 
 interface Parsed {
   readonly file: string;

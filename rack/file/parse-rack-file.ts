@@ -7,13 +7,16 @@ import { describeIssue } from './describe-issue.ts';
 import { platformProblems } from './platform/check-platform.ts';
 import { withRequiredExtensions } from './platform/required-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
-import { rackFileInvalid } from './rack-file-faults.ts';
+import { invalidRackFileFault } from './rack-file-faults.ts';
+import { respell } from './respell.ts';
 
 /** A valid rack file, with a function that resolves a path to its location in the file. */
 export interface RackFile {
   readonly file: string;
   readonly spec: RackSpec;
   readonly place: (path: readonly PropertyKey[]) => SourceLocation;
+  /** What is valid but may not be intended, for display. */
+  readonly warnings?: readonly string[];
 }
 
 /**
@@ -26,16 +29,7 @@ export const parseRackFile = (file: string, text: string): RackFile => parseRack
 export function parseRackDocument(document: RackDocument): RackFile {
   const { file, place, problems, source } = document;
   if (problems.length > 0) throw invalidRackFileFault(file, problems);
-  const parsed = rackSpecSchema.safeParse(document.values);
-  if (!parsed.success) {
-    throw invalidRackFileFault(
-      file,
-      parsed.error.issues
-        .flatMap((issue) => describeIssue(issue))
-        .map(({ path, message }) => ({ place: place(path), message })),
-    );
-  }
-  const spec = withRequiredExtensions(withNodeAgent(parsed.data));
+  const spec = withRequiredExtensions(withNodeAgent(parseValues(document)));
   const platform = platformProblems(spec).map(({ path, message }) => ({ place: place(path), message }));
   if (platform.length > 0) throw invalidRackFileFault(file, platform);
   // Inline patches keep their source text, because Talos parses some scalars differently from a YAML 1.2 parser.
@@ -46,14 +40,21 @@ export function parseRackDocument(document: RackDocument): RackFile {
   return { file, spec: asWritten, place };
 }
 
-/**
- * Builds the `installer/rack-file-invalid` fault. Also used when the hardware contradicts the rack file, such as a
- * selector that matches two disks.
- */
-export function invalidRackFileFault(file: string, problems: readonly { place: SourceLocation; message: string }[]) {
-  const lines = problems.map(({ place, message }) => {
-    const position = [place.file, place.line, place.column].filter((part) => part !== undefined).join(':');
-    return `${position}${place.path === '' ? '' : ` ${place.path}`}: ${message}`;
-  });
-  return rackFileInvalid({ file, problems: lines }, { places: problems.map(({ place }) => place) });
+/** Parses the values, again after each round of respelling, until they are valid or nothing is left to respell. */
+function parseValues(document: RackDocument): RackSpec {
+  const { values, file, place } = document;
+  for (let round = 1; ; round += 1) {
+    const parsed = rackSpecSchema.safeParse(values, { reportInput: true });
+    if (parsed.success) return parsed.data;
+    const problems = parsed.error.issues.flatMap(describeIssue);
+    const respelled = round > maxRounds ? [] : problems.filter((problem) => respell(values, problem, document));
+    if (respelled.length === 0)
+      throw invalidRackFileFault(
+        file,
+        problems.map(({ path, message }) => ({ place: place(path), message })),
+      );
+  }
 }
+
+/** Each round can uncover further problems: of a value's type, then its format, then across keys. */
+const maxRounds = 6;

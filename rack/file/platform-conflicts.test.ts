@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { builtInComponents } from '../../talos/index.ts';
+import { checkPatches } from '../../talos/index.ts';
 import { rackText } from '../../test/catalog/rack-text.ts';
 import { loadRackFile } from './load-rack-file.ts';
 
@@ -19,7 +19,7 @@ describe('components that the platform installs instead of Talos', () => {
     async (version) => {
       const partsOf = async (keys: object) => {
         const spec = await load({ talos: { version }, ...keys });
-        return builtInComponents(spec, spec.machines[0]!);
+        return checkPatches(spec, spec.machines[0]!).components;
       };
       expect(await partsOf({})).toMatchObject({ hasPodNetwork: false, hasProxy: false });
       const byTalos = { cluster: { cni: 'flannel' }, platform: { profile: 'minimal', without: ['cilium'] } };
@@ -44,7 +44,7 @@ describe('components that the platform installs instead of Talos', () => {
     'do not include kube-proxy with %j',
     async (more) => {
       const spec = await load({ ...patched('v1.13.9', proxy), platform: { profile: 'minimal', ...more } });
-      expect(builtInComponents(spec, spec.machines[0]!).hasProxy).toBe(true);
+      expect(checkPatches(spec, spec.machines[0]!).components.hasProxy).toBe(true);
     },
   );
 });
@@ -59,7 +59,7 @@ describe('custom containerd settings together with KubeVirt', () => {
 
   it('replace the generated ones', async () => {
     const spec = await load(own(`a = 1\n${needed}`, 'all'));
-    const files = builtInComponents(spec, spec.machines[0]!).files.filter((one) => one.path === path);
+    const files = checkPatches(spec, spec.machines[0]!).components.files.filter((one) => one.path === path);
     expect(files).toEqual([{ path, content: `a = 1\n${needed}` }]);
   });
 

@@ -1,13 +1,11 @@
 import { dig, isCozystack, nodeRequirements, selectComponents } from '../../cluster/index.ts';
-import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type BuiltInComponents, builtInComponents } from '../../talos/index.ts';
-import { createdFiles, withPlatformPatches } from './platform/platform-patches.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { type BuiltInComponents } from '../../talos/index.ts';
+import { createdFiles } from './platform/platform-patches.ts';
 
 /** Lists, without duplicates, where the operator's patches make Talos do something that the platform also does. */
-export function platformConflicts(spec: RackSpec, machines: readonly MachineSpec[]): readonly string[] {
+export function platformConflicts(spec: RackSpec, parts: readonly BuiltInComponents[]): readonly string[] {
   if (spec.platform === undefined) return [];
-  const patched = withPlatformPatches(spec);
-  const parts = machines.map((machine) => builtInComponents(patched, machine));
   return [...new Set(parts.flatMap((own) => [...networkConflicts(spec, own), ...fileConflicts(spec, own)]))];
 }
 
@@ -17,7 +15,7 @@ function networkConflicts(spec: RackSpec, { hasPodNetwork, hasProxy }: BuiltInCo
   const replacesKubeProxy = String(dig(spec.platform?.values, 'cilium', 'kubeProxyReplacement')) !== 'false';
   return [
     ...(hasPodNetwork ? ['installs a CNI, but a patch also enables the Talos CNI; allowed: one of the two'] : []),
-    ...(hasProxy && replacesKubeProxy
+    ...(hasProxy && replacesKubeProxy && spec.cluster.kubeProxy !== true
       ? ['replaces kube-proxy with Cilium, but a patch enables kube-proxy; allowed: one of the two']
       : []),
   ];

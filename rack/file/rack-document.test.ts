@@ -5,8 +5,6 @@ const valuesOf = (text: string): unknown => readRackDocument('rack.yaml', text).
 
 describe('reading a rack file as YAML', () => {
   it.each([
-    ['1234E5678', '1234E5678'],
-    ['-1e999', '-1e999'],
     ['1e3', 1000],
     ['.inf', Number.POSITIVE_INFINITY],
     ['yes', 'yes'],

@@ -13,7 +13,7 @@ interface Node {
   readonly oneOf?: readonly Node[];
 }
 
-const examples = ['three-nodes', 'storage-rack'].map((name) => {
+const examples = ['three-nodes', 'storage-rack', 'routed-site', 'gpu-rack'].map((name) => {
   const text = readFileSync(join(import.meta.dirname, '../..', 'examples', name, 'rack.yaml'), 'utf8');
   return { name, values: parse(text) as Readonly<Record<string, unknown>> };
 });
@@ -37,7 +37,7 @@ describe('rackJsonSchema', () => {
     const silent = [...keys].filter(([, node]) => node.description === undefined).map(([path]) => path);
     // Exempt keys: the file's own version fields, ports, and tuning that is passed to the Image Factory.
     expect(
-      silent.filter((path) => !/^\.(apiVersion|kind|boot\.ports\.\w+|talos\.schematic)|\.kind$/.test(path)),
+      silent.filter((path) => !/^\.(apiVersion|kind|boot\.ports\.\w+|(\w+\[\]\.)?talos\.schematic)|\.kind$/.test(path)),
     ).toEqual([]);
   });
 

@@ -35,7 +35,7 @@ describe('storage pools in a rack file', () => {
     'add kernel modules and an LVM filter that Talos %s accepts',
     (version) => {
       const spec = parse(both, agent, { version });
-      expect(checkPatches(spec, spec.machines[0]!)).toEqual([]);
+      expect(checkPatches(spec, spec.machines[0]!).refused).toEqual([]);
       expect(kernelModules(spec, spec.machines[0]!)).toEqual([
         'drbd',
         'drbd_transport_tcp',
@@ -84,7 +84,7 @@ describe('storage pools in a rack file', () => {
     [/rack.yaml:21:.*storage\[0\]\.kind: unknown value; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
     [/storage\[0\]\.disks\.modell: unknown key/, '{ disks: { modell: X } }'],
     [/storage\[0\]\.disks: is missing/, '{ name: fast }'],
-    [/storage\[0\]\.serial: must be a string/, '{ serial: 7 }'],
+    [/storage\[0\]\.serial: must be a single value/, '{ serial: [7] }'],
     [/storage\[1\]: pool data is defined twice/, `{ serial: A }, { ${disks} }`],
     [/machines\[1\].*lvm-thin here and zfs elsewhere/, `{ kind: zfs, ${disks} }`, '', { others: '{ serial: A }' }],
     [/mirror: is not supported with lvm/, `{ kind: lvm, mirror: true, ${disks} }`],

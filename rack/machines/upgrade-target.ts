@@ -1,8 +1,9 @@
 import type { TalosObservation } from '../../core/machines/machine.ts';
-import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { talosOf } from '../../core/rack-spec/talos-of.ts';
 import { installerImage, installerSchematic } from '../../talos/index.ts';
 
-/** The Talos image that the rack file specifies for every machine. */
+/** The Talos image that the rack file specifies for a machine. */
 export interface UpgradeTarget {
   readonly version: string;
   /** Image Factory schematic id; absent if the image has none. */
@@ -11,7 +12,9 @@ export interface UpgradeTarget {
   readonly image: string;
 }
 
-export function upgradeTarget(spec: Pick<RackSpec, 'talos'>): UpgradeTarget {
+/** Returns the target of a machine, or of those that have no image of their own. */
+export function upgradeTarget(rack: Pick<RackSpec, 'talos'>, machine?: Pick<MachineSpec, 'talos'>): UpgradeTarget {
+  const spec = talosOf(rack, machine);
   const schematic = installerSchematic(spec);
   const { version } = spec.talos;
   return { version, image: installerImage(spec), ...(schematic === undefined ? {} : { schematic }) };

@@ -38,6 +38,9 @@ export function settingsOf(spec: RackSpec): Memory {
       [`machines.${name}.address`, address] as const,
       ...patchesOf(spec, machine),
       ...(network === undefined ? [] : [[`machines.${name}.network`, textOf(network)] as const]),
+      ...Object.entries(newerKeysOf(machine)).flatMap(([key, value]) =>
+        value === undefined ? [] : [[`machines.${name}.${key}`, textOf(value)] as const],
+      ),
       // A machine selected by a class is not in the rack file, so its identity is recorded here.
       ...(isChosen === true ? [[`machines.${name}.chosen`, textOf({ class: of, mac })] as const] : []),
     ];
@@ -45,6 +48,15 @@ export function settingsOf(spec: RackSpec): Memory {
   const mirrors = registries === undefined ? [] : [['registries', textOf(registries)] as const];
   return Object.fromEntries([...lines.filter(([, value]) => value !== 'undefined'), ...mirrors, ...own]);
 }
+
+/** Recorded only if set, because existing journals lack them. */
+const newerKeysOf = ({ address6, domain, encryption, talos }: MachineSpec) => ({
+  address6,
+  domain,
+  encryption,
+  talos:
+    talos && `${schematicOf(talos) ?? talos.installer ?? ''}${talos.secureBoot === true ? ' with Secure Boot' : ''}`,
+});
 
 /** Records only a digest of each patch layer, because a patch may contain a secret. */
 function patchesOf(spec: RackSpec, machine: MachineSpec): (readonly [string, string])[] {
@@ -58,7 +70,7 @@ function patchesOf(spec: RackSpec, machine: MachineSpec): (readonly [string, str
 /** Free-form schematic keys. These too are recorded only as digests. */
 const freeKeys: ReadonlySet<string> = new Set(['extraKernelArgs', 'meta', 'options']);
 
-function schematicOf({ schematic }: RackSpec['talos']): string | undefined {
+function schematicOf({ schematic }: Pick<RackSpec['talos'], 'schematic'>): string | undefined {
   if (schematic === undefined || typeof schematic === 'string') return schematic;
   return JSON.stringify(schematic, (key, value: unknown) =>
     freeKeys.has(key) && value !== undefined ? `digest ${digestOf(value)}` : value,
@@ -99,7 +111,7 @@ export function machineOf(path: string): { readonly name: string; readonly key: 
 
 /** Whether a setting is immutable, so that a joining machine must have the cluster's value. */
 export const isImmutableSetting = (path: string): boolean =>
-  /^(network\.vip|cluster\.(cni|podSubnet|serviceSubnet|dnsDomain))$/.test(path);
+  /^(network\.(vip|endpoint)|cluster\.(cni|kubeProxy|podSubnet6?|serviceSubnet6?|dnsDomain))$/.test(path);
 
 /**
  * Rejects a rack file that contradicts the settings of a started or finished install, which would leave the machines

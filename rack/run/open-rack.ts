@@ -17,6 +17,7 @@ import type {
   Random,
   RunProgram,
 } from '../../core/ports.ts';
+import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { AssetCache, type CachePorts, type MachinePower, type PowerLogin } from '../../pxe/index.ts';
@@ -172,7 +173,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const inventory = await openInventory(inventoryPath(stateDirectory), files);
   const scanOf = (addresses: readonly string[]) =>
     subnetScan(withoutVip(addresses, spec), { clock, knock: probeTalosApi });
-  const nearby = addressesNearby(spec.network.subnet);
+  const nearby = subnetsOf(spec).flatMap(({ subnet }) => addressesNearby(subnet));
   const pool = new TalosPool();
   const watch = watchRack({
     spec,

@@ -53,7 +53,7 @@ export const digestPlan = (
     ...[name, role, address, macs.toSorted(), uuid],
     diskOf(name),
   ]);
-  return sha256Hex(JSON.stringify([spec.name, spec.talos, spec.network.vip, approved]));
+  return sha256Hex(JSON.stringify([spec.name, spec.talos, spec.network.endpoint ?? spec.network.vip, approved]));
 };
 
 /** Builds the plan view shown to the operator. */

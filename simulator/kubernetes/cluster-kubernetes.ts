@@ -26,6 +26,8 @@ export class KubernetesPlane {
   readonly #clock: Clock;
   readonly #served = new Map<string, ClusterConfig>();
   #isVipHeld = false;
+  /** Without a VIP, the endpoint is taken to be a load balancer in front of all API servers. */
+  #hasVip = false;
 
   constructor(cluster: ClusterConfig, clock: Clock, signal: AbortSignal) {
     this.#cluster = cluster;
@@ -40,9 +42,11 @@ export class KubernetesPlane {
 
   /** Whether the config's endpoint is served and accepts its CA and bootstrap token. */
   admits({ cluster }: NodeConfig): boolean {
-    const server = this.#served.get(
-      `${cluster.endpoint.hostname}:${cluster.endpoint.port === '' ? 443 : cluster.endpoint.port}`,
-    );
+    const server =
+      this.#served.get(`${cluster.endpoint.hostname}:${cluster.endpoint.port === '' ? 443 : cluster.endpoint.port}`) ??
+      (this.#hasVip
+        ? undefined
+        : [...this.#served.values()].find(({ endpoint }) => endpoint.href === cluster.endpoint.href));
     const trusts = (one: ClusterConfig, other: ClusterConfig) =>
       one.trusted.some((crt) => isSameCertificate(crt, other.ca.crt));
     return (
@@ -68,7 +72,8 @@ export class KubernetesPlane {
   }
 
   /** Starts an API server on this address, with a certificate issued by the cluster CA. */
-  async serve({ cluster }: NodeConfig, address: string, { names, version }: ApiServer): Promise<Listener> {
+  async serve({ cluster, vip }: NodeConfig, address: string, { names, version }: ApiServer): Promise<Listener> {
+    this.#hasVip ||= vip !== undefined;
     const { cert, key } = await issueLeaf(
       { cert: cluster.ca.crt, key: cluster.ca.key ?? '' },
       { subject: { CN: 'kube-apiserver', O: 'kube-master' }, usage: 'server', names, hours: 8760 },

@@ -93,7 +93,7 @@ export class TalosNode implements NodeView {
   }
 
   get hostname(): string {
-    return this.config?.hostname ?? `talos-${this.host.machine.mac.slice(9).replaceAll(':', '')}`;
+    return this.config?.hostname?.split('.')[0] ?? `talos-${this.host.machine.mac.slice(9).replaceAll(':', '')}`;
   }
 
   /** Its first address, without the prefix length. */

@@ -18,6 +18,11 @@ const immutableFields: readonly (FieldSelector & { readonly what: string })[] = 
   { document: 'KubeNetworkConfig', paths: [''], what: 'the Kubernetes network settings (set in the cluster section)' },
   { document: 'main', paths: ['cluster.network.cni', 'cluster.proxy.disabled'], what: 'the CNI and kube-proxy mode' },
   { document: 'KubeFlannelCNIConfig', paths: ['kind'], what: 'the CNI and kube-proxy mode' },
+  {
+    document: 'main',
+    paths: ['machine.systemDiskEncryption.state.provider', 'machine.systemDiskEncryption.ephemeral.provider'],
+    what: 'whether the system partitions are encrypted',
+  },
   { document: 'KubeProxyConfig', paths: ['enabled'], what: 'the CNI and kube-proxy mode' },
 ];
 

@@ -41,9 +41,7 @@ describe('renderDesiredConfig', () => {
   it('reports the one changed value and keeps all others', () => {
     const spec = exampleSpec(patches('machine: { sysctls: { vm.swappiness: "1" } }'));
     const { changes, config } = wanted(runningOf(), spec);
-    expect(changes).toEqual([
-      { document: 'main', path: 'machine.sysctls.vm.swappiness', after: expect.stringMatching(/^\(secret /) as string },
-    ]);
+    expect(changes).toEqual([{ document: 'main', path: 'machine.sysctls.vm.swappiness', after: '1' }]);
     expect(wanted(config, spec).changes).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-import { isFactoryInstaller, plainInstaller } from '../../core/rack-spec/keys/installer-source.ts';
+import { factoryHost, isFactoryInstaller, plainInstaller } from '../../core/rack-spec/keys/installer-source.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { installerReference, parseInstallerReference } from '../schematic/installer-reference.ts';
 import { schematicId } from '../schematic/schematic-id.ts';
@@ -13,7 +13,7 @@ type Talos = Pick<RackSpec, 'talos'>;
 export function installerImage({ talos }: Talos): string {
   const { version, installer = plainInstaller, factory = publicFactory, secureBoot = false } = talos;
   return isFactoryInstaller(talos)
-    ? installerReference({ factory, schematic: rackSchematicId({ talos }), version, secureBoot })
+    ? installerReference({ factory: factoryHost(factory), schematic: rackSchematicId({ talos }), version, secureBoot })
     : `${installer}:${version}`;
 }
 

@@ -17,6 +17,8 @@ export interface MachineConfigRequest {
   readonly members?: readonly string[];
   /** Kernel names of the additional links, in the order of `machine.network.links`. */
   readonly ports?: readonly string[];
-  /** The contract whose document layout is used. Defaults to that of the rack file's Talos version. */
+  /** Kernel names of the members of each additional bond. */
+  readonly bondMembers?: readonly (readonly string[])[];
+  /** The contract whose document layout the machine has. Defaults to the newest that the patches fit. */
   readonly form?: TalosContract;
 }

@@ -241,7 +241,7 @@ describe('rack file options', () => {
       const spec = exampleSpec({ talos: `${contract}.0`, rack: contract === 'v1.14' ? { registries } : rack, machine });
       const request = exampleRequest(role, spec);
       expect(validateConfig(renderMachineConfig(request), { minor: contract })).toEqual([]);
-      expect(checkPatches(spec, request.machine)).toEqual([]);
+      expect(checkPatches(spec, request.machine).refused).toEqual([]);
     }
   });
 

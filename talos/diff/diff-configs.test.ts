@@ -6,7 +6,7 @@ import type { Shape } from '../document/field-shape.ts';
 import { type TalosContract, talosContracts } from '../document/talos-contract.ts';
 import { trueRandom } from '../testing/true-random.ts';
 import { diffConfigs } from './diff-configs.ts';
-import { isSecretField, secretFields } from './secret-fields.ts';
+import { isSecretField, isSettingsField, secretFields } from './secret-fields.ts';
 
 const options = { minor: 'v1.13' as TalosContract, random: trueRandom };
 const diff = (before: string, after: string) => diffConfigs(before, after, options);
@@ -48,7 +48,9 @@ function planted(shape: Shape, canary: string): unknown {
   return { one: { two: ['x', { secret: canary }] } };
 }
 
-function documentWith({ kind, path, shape }: SecretPath, canary: string): string {
+function documentWith({ kind, type, path, shape }: SecretPath, text: string): string {
+  const [owner = '', key = ''] = type.split(' ');
+  const canary = isSettingsField(owner, key) ? `password=${text}` : text;
   const content = path.reduceRight<unknown>(
     (inner, key) => (key === '[]' ? [inner] : { [key === '*' ? 'some.key' : key]: inner }),
     planted(shape, canary),
@@ -96,23 +98,29 @@ describe('diffConfigs', () => {
     expect(JSON.stringify(changes)).not.toContain('canary');
   });
 
-  it('hides program and kernel arguments, which may contain secrets', () => {
+  it('hides arguments and settings that are named like credentials', () => {
     const after = `machine:
-  kubelet: {extraArgs: {a: canary}, extraConfig: {staticPodURLHeader: {Authorization: [canary]}}}
-  sysctls: {a.b: canary}
-  sysfs: {a.b: canary}
-  kernel: {modules: [{name: m, parameters: [p=canary]}]}
+  kubelet: {extraArgs: {client-secret: canary}, extraConfig: {staticPodURLHeader: {Authorization: [canary]}}}
+  sysctls: {a.tcp_fastopen_key: canary}
+  sysfs: {a.tcp_fastopen_key: canary}
+  kernel: {modules: [{name: m, parameters: [psk=canary]}]}
   install: {extraKernelArgs: [x.password=canary]}
 cluster:
-  apiServer: {extraArgs: {a: canary}}
-  controllerManager: {extraArgs: {a: canary}}
-  scheduler: {extraArgs: {a: canary}}
-  proxy: {extraArgs: {a: canary}}
-  etcd: {extraArgs: {a: canary}}
+  apiServer: {extraArgs: {client-secret: canary}}
+  controllerManager: {extraArgs: {client-secret: canary}}
+  scheduler: {extraArgs: {client-secret: canary}}
+  proxy: {extraArgs: {client-secret: canary}}
+  etcd: {extraArgs: {client-secret: canary}}
 `;
     const changes = diff('', after);
     expect(changes).toHaveLength(12);
     expect(JSON.stringify(changes)).not.toContain('canary');
+  });
+
+  it('shows ordinary settings', () => {
+    const after =
+      'machine: {sysctls: {vm.swappiness: "10"}, kubelet: {extraArgs: {max-pods: "200"}, extraConfig: {maxPods: 7}}}';
+    expect(diff('', after).map((change) => change.after)).toEqual(['10', '200', '7']);
   });
 
   it('hides URLs that may contain a password, in any field', () => {

@@ -29,7 +29,7 @@ export function diffConfigs(
   { minor, random }: { minor: TalosContract; random: Random },
 ): ConfigChange[] {
   const key = random.bytes(32);
-  const show = ({ text, isSecret }: ConfigValue) =>
+  const show = ({ text }: ConfigValue, isSecret: boolean) =>
     isSecret ? `(secret ${createHmac('sha256', key).update(text).digest('hex').slice(0, 8)})` : text;
   const [old, now] = [before, after].map((text) => readValues(text, minor)) as [Documents, Documents];
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((document) => {
@@ -39,12 +39,14 @@ export function diffConfigs(
       const [one, other] = [left?.values.get(path), right?.values.get(path)];
       if (one?.effective === other?.effective || isFilledIn(path, left, right) || isFilledIn(path, right, left))
         return [];
+      // The previous value of a filled variable is as secret as the current one.
+      const isSecret = one?.isSecret === true || other?.isSecret === true;
       return [
         {
           document: (left ?? right)?.title ?? '',
           path,
-          ...(one === undefined ? {} : { before: show(one) }),
-          ...(other === undefined ? {} : { after: show(other) }),
+          ...(one === undefined ? {} : { before: show(one, isSecret) }),
+          ...(other === undefined ? {} : { after: show(other, isSecret) }),
         },
       ];
     });

@@ -3,6 +3,7 @@ import { documentShape } from '../document/config-fields.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
 import { talosContracts } from '../document/talos-contract.ts';
 import { configValues } from './config-values.ts';
+import { isFilledValue } from './filled-values.ts';
 
 /** Keys whose values must never appear in a message, across all documents of Talos 1.11 to 1.15. */
 const secretKeys =
@@ -35,7 +36,11 @@ function namedSecrets(config: string): ReadonlySet<string> {
       Pair(_, pair) {
         const { key, value } = pair as { key: unknown; value: unknown };
         if (!isScalar(key) || !isScalar(value)) return;
-        if (typeof value.value === 'string' && value.value.length > 0 && secretKeys.test(String(key.value))) {
+        if (
+          typeof value.value === 'string' &&
+          value.value.length > 0 &&
+          (secretKeys.test(String(key.value)) || isFilledValue(value.value))
+        ) {
           secrets.add(value.value);
         }
       },
@@ -55,8 +60,8 @@ function hiddenValues(config: string): string[] {
     const minors = talosContracts.filter((minor) => documentShape(minor, document.kind) !== undefined);
     // A field that is hidden in only some minors is just unknown to those, not secret.
     const [first, ...others] = minors.map((minor) => configValues(document, minor));
-    return [...(first ?? [])].flatMap(([path, { text, isSecret }]) =>
-      isSecret && others.every((values) => values.get(path)?.isSecret !== false) ? [text] : [],
+    return [...(first ?? [])].flatMap(([path, { text, mayBeSecret }]) =>
+      mayBeSecret && others.every((values) => values.get(path)?.mayBeSecret !== false) ? [text] : [],
     );
   });
 }

@@ -75,5 +75,19 @@ const known = new Set(secretFields.map(([type, key]) => `${type} ${key}`));
 
 export const isSecretField = (type: string, key: string): boolean => known.has(`${type} ${key}`);
 
+/** Whether Talos itself redacts the field. */
+export const isCredentialField = (type: string, key: string): boolean => redactedByTalos[type]?.includes(key) ?? false;
+
+/** Free-form fields that hold named settings, so that a credential can be told by its name. */
+export const isSettingsField = (type: string, key: string): boolean =>
+  !isCredentialField(type, key) &&
+  /^(extraArgs|extraConfig|config|extraKernelArgs|kubeNetworkPoliciesArgs|parameters|params|sysctls|sysfs)$/.test(key);
+
+/** Whether a free-form value, or the keys that lead to it, suggest a credential. */
+export const looksLikeCredential = (keys: string, text: string): boolean =>
+  /pass(w|ph|\b)|pwd|secret|token|credential|private|psk|bearer|authoriz|header|auth\b|[-_a-z]key(?!-?file)|\bkey\b/i.test(
+    `${keys} ${text}`,
+  ) || /(?=[a-z+/_-]*\d)[a-z\d+_]{32}/i.test(text);
+
 /** A URL with userinfo or a query may contain a password or token, whatever field it is in. */
 export const mayCarrySecret = (text: string): boolean => /:\/\/\S*[@?]/.test(text);

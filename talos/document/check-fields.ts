@@ -1,24 +1,33 @@
 import { isMap, isScalar, isSeq, type Node, type Pair } from 'yaml';
 import { type ConfigDocument, type ConfigProblem, isAbsent, join, textOf, titleOf } from './config-document.ts';
-import { documentShape, fieldsOf } from './config-fields.ts';
+import { documentKinds, documentShape, fieldsOf } from './config-fields.ts';
 import type { Shape } from './field-shape.ts';
 import { isContractAtLeast, type TalosContract, talosContracts } from './talos-contract.ts';
+import { formatProblem } from './value-formats.ts';
 
 /**
- * Finds what would stop this Talos minor from decoding a document: unknown keys, mistyped values and unsupported kinds.
- * A kind that no known minor has is accepted, because it may be newer than Rackwright.
+ * Finds what would stop this Talos minor from decoding a document: unknown keys, mistyped values and unknown kinds. With
+ * `values`, also text that its type cannot decode, such as a malformed address.
  */
-export function checkFields(document: ConfigDocument, minor: TalosContract): ConfigProblem[] {
+export function checkFields(
+  document: ConfigDocument,
+  minor: TalosContract,
+  depth: 'types' | 'values' = 'types',
+): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   const refuse = (path: string, at: Node | null | undefined, message: string) => {
     const line = document.lineOf(at);
     problems.push({ document: titleOf(document), path, ...(line === undefined ? {} : { line }), message });
   };
   const shape = documentShape(minor, document.kind);
-  if (shape !== undefined) checkNode(document.root, shape, '', { minor, refuse });
-  else {
+  if (shape !== undefined) {
+    if (document.kind !== '' && document.apiVersion !== 'v1alpha1')
+      refuse('apiVersion', document.root, 'must be v1alpha1');
+    checkNode(document.root, shape, '', { minor, refuse, kind: depth === 'values' ? document.kind : undefined });
+  } else {
     const since = talosContracts.find((other) => documentShape(other, document.kind) !== undefined);
     if (since !== undefined) refuse('', document.root, unsupportedKindMessage(document.kind, since, minor));
+    else refuse('kind', document.root, unknownKindMessage(document, minor));
   }
   return problems;
 }
@@ -28,7 +37,18 @@ const unsupportedKindMessage = (kind: string, since: TalosContract, minor: Talos
     ? `${kind} no longer exists in Talos ${minor}`
     : `${kind} requires Talos ${since}; this config is for ${minor}`;
 
+function unknownKindMessage({ kind, apiVersion }: ConfigDocument, minor: TalosContract): string {
+  if (apiVersion !== 'v1alpha1')
+    return 'is not a Talos document; put Kubernetes objects in the Flux source or in an inline manifest';
+  const similar = documentKinds(minor).filter(
+    (one) => one.slice(0, 5).toLowerCase() === kind.slice(0, 5).toLowerCase(),
+  );
+  return `is unknown to Talos ${minor}${similar.length === 0 ? '' : `; similar kinds: ${similar.join(', ')}`}`;
+}
+
 interface Check {
+  /** The document kind, if values are to be checked. */
+  readonly kind: string | undefined;
   readonly minor: TalosContract;
   readonly refuse: (path: string, at: Node | null | undefined, message: string) => void;
 }
@@ -88,4 +108,7 @@ function checkScalar(node: Node | null, shape: Shape & { kind: 'scalar' }, path:
   // Talos reads a quoted number or boolean as a string.
   const isQuoted = node.type !== 'PLAIN' && shape.of !== 'duration';
   if (form !== undefined && (isQuoted || !form.pattern.test(textOf(node)))) check.refuse(path, node, form.must);
+  if (check.kind === undefined || !['leaf', 'enum', 'bytes'].includes(shape.of)) return;
+  const problem = formatProblem(textOf(node), shape, `${check.kind}.${path}`);
+  if (problem !== undefined) check.refuse(path, node, problem);
 }

@@ -65,9 +65,3 @@ export function nodeAt(map: YAMLMap, ...path: readonly string[]): Node | undefin
 }
 
 export const join = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
-
-export function cloneMap(map: YAMLMap): YAMLMap<Node, Node | null> {
-  const copy: unknown = map.clone();
-  if (!isMap<Node, Node | null>(copy)) throw new Error('the clone of a mapping is not a mapping');
-  return copy;
-}

@@ -32,6 +32,10 @@ export function installDiskSelector(
   return { ...(serial ? { serial } : {}), ...(wwid ? { wwid } : {}) };
 }
 
+/** Returns the stable path of a disk that has neither a serial number nor a WWID, and is selected by its slot. */
+export const installDiskPath = ({ serial, wwid, slot }: Pick<Disk, 'serial' | 'wwid' | 'slot'>): string | undefined =>
+  serial || wwid || slot === undefined ? undefined : `/dev/disk/by-path/${slot}`;
+
 /** Renders the selector as the CEL expression that Talos 1.14 expects. JSON string literals are valid in CEL. */
 export const installDiskExpression = ({ serial, wwid }: ReturnType<typeof installDiskSelector>): string =>
   [

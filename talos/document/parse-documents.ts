@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, LineCounter, type Node, parseAllDocuments, visit, type YAMLMap } from 'yaml';
+import { isMap, isScalar, type Node, type YAMLMap } from 'yaml';
 import {
   type ConfigDocument,
   type ConfigProblem,
@@ -10,44 +10,33 @@ import {
   textOf,
   titleOf,
 } from './config-document.ts';
+import { readYaml, type YamlStream } from './read-yaml.ts';
 
 export interface ParsedDocuments {
   readonly documents: readonly ConfigDocument[];
   readonly problems: readonly ConfigProblem[];
 }
 
-/** More than a real config needs, and low enough to stop exponential expansion. */
-const maxAliases = 1000;
-
 /**
  * Splits a config or strategic merge patch into documents, and reports what would stop the Talos decoder
  * (configloader/internal/decoder). Null documents are skipped. Never throws and never quotes a value.
  */
-export function parseDocuments(text: string): ParsedDocuments {
-  const lines = new LineCounter();
-  const problems: ConfigProblem[] = [];
+export const parseDocuments = (text: string): ParsedDocuments => documentsOf(readYaml(text, 'failsafe'));
+
+/** Like `parseDocuments`, for YAML that is already read. */
+export function documentsOf({ documents: read, problem: unreadable, positionOf }: YamlStream): ParsedDocuments {
+  const problems = unreadable === undefined ? [] : [problem('main', '', unreadable.line, unreadable.message)];
   const documents: ConfigDocument[] = [];
-  const lineOf = (node: Node | null | undefined) => (node?.range ? lines.linePos(node.range[0]).line : undefined);
+  const lineOf = (node: Node | null | undefined) => (node?.range ? positionOf(node.range[0]).line : undefined);
   const seen = new Set<string>();
-  const read = parseAllDocuments(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
-  if ('empty' in read) return { documents, problems };
   for (const source of read) {
     const refuse = (message: string, at: Node | null | undefined, document = 'main') => {
       problems.push(problem(document, '', lineOf(at), message));
     };
-    const [broken] = source.errors;
-    if (broken !== undefined) {
-      problems.push(problem('main', '', lines.linePos(broken.pos[0]).line, `is not valid YAML: ${broken.code}`));
-      continue;
-    }
     const root: unknown = source.contents;
     if (isAbsent(root)) continue;
     if (!isMap(root)) {
       refuse('is not a mapping', source.contents);
-      continue;
-    }
-    if (!expandAliases(source)) {
-      refuse(`has a recursive alias, or more than ${maxAliases} aliases`, root);
       continue;
     }
     const document = identify(root as YAMLMap<Node, Node | null>, source, lineOf);
@@ -77,34 +66,6 @@ function identify(
   if (kind !== '') return 'has a kind but no apiVersion';
   const isMain = apiVersion === 'v1alpha1' || keysOf(root).some((key) => mainKeys.includes(key) || key === '$patch');
   return isMain ? { ...document, name: '', kind: '', apiVersion: '' } : 'has no kind';
-}
-
-/**
- * Replaces aliases with copies, so that a merge or delete cannot affect another location. Returns false if an alias is
- * recursive or there are too many.
- */
-function expandAliases(source: ConfigDocument['source']): boolean {
-  const seen = { count: 0, isEndless: false };
-  visit(source, {
-    Alias: (_, alias, path) => {
-      if (++seen.count > maxAliases) return visit.BREAK;
-      const target = isAlias(alias) ? alias.resolve(source) : undefined;
-      if (target === undefined) return undefined;
-      if (path.includes(target)) {
-        seen.isEndless = true;
-        return visit.BREAK;
-      }
-      const copy = target.clone() as typeof target;
-      if ('anchor' in copy) delete copy.anchor;
-      return copy;
-    },
-  });
-  visit(source, {
-    Node: (_, node) => {
-      if ('anchor' in node) delete node.anchor;
-    },
-  });
-  return !seen.isEndless && seen.count <= maxAliases;
 }
 
 const problem = (document: string, path: string, line: number | undefined, message: string): ConfigProblem => ({

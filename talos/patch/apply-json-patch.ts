@@ -1,13 +1,14 @@
-import { isMap, isScalar, isSeq, type Node, Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
+import { isMap, isScalar, isSeq, type Node, Scalar, YAMLMap, type YAMLSeq } from 'yaml';
 import { nodeAt, pairOf, textOf } from '../document/config-document.ts';
 import { MergeError } from './merge-error.ts';
 import { resolvedKind } from './resolve-scalar.ts';
+import { isStockPath } from './stock-paths.ts';
 
 /**
  * Applies a JSON patch (RFC 6902) to the main document, mutating `root`. Throws `MergeError` with the location of the
  * failing operation.
  */
-export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
+export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq, isGenerated = false): void {
   for (const [index, operation] of (operations.items as Node[]).entries()) {
     const refuse = (message: string) => new MergeError(`[${index}]`, operation, message);
     if (!isMap(operation)) throw refuse('is not a JSON patch operation');
@@ -18,6 +19,7 @@ export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
       if (written === undefined) throw refuse('has no value');
       return (written.value as Node | null)?.clone() as Node;
     };
+    if (isGenerated) addStockPath(root, text('op'), target.pointer);
     switch (text('op')) {
       case 'add':
         add(target, value());
@@ -43,6 +45,22 @@ export function applyJsonPatch(root: YAMLMap, operations: YAMLSeq): void {
   }
 }
 
+/** Creates what an operation may assume because talosctl generates it. */
+function addStockPath(root: YAMLMap, op: string, pointer: string): void {
+  const keys = segmentsOf(pointer).slice(1);
+  const assumed = op === 'remove' || op === 'replace' ? keys : keys.slice(0, -1);
+  if (!isStockPath('', assumed)) return;
+  let node: unknown = root;
+  for (const key of assumed) {
+    if (!isMap(node)) return;
+    if (pairOf(node, key) === undefined) node.set(new Scalar(key), new YAMLMap());
+    node = nodeAt(node, key);
+  }
+}
+
+const segmentsOf = (pointer: string): string[] =>
+  pointer.split('/').map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
+
 interface Target {
   readonly root: YAMLMap;
   readonly pointer: string;
@@ -51,7 +69,7 @@ interface Target {
 
 /** Resolves a JSON pointer to its parent node and last segment. */
 function parentOf({ root, pointer, refuse }: Target): { holder: Node; last: string } {
-  const parts = pointer.split('/').map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
+  const parts = segmentsOf(pointer);
   const last = parts.pop();
   if (parts.shift() !== '' || last === undefined) throw refuse('has a path that does not start with /');
   let holder: Node | undefined = root;

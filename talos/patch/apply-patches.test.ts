@@ -137,12 +137,8 @@ describe('applyPatches', () => {
     ]);
   });
 
-  it('passes an unknown kind through unchanged', () => {
-    const future = 'apiVersion: v2\nkind: FutureConfig\nname: one\nwhat: {ever: [0x1F, "off", 010]}\n';
-    expect(patch(future)).toContain('what: { ever: [ 0x1F, "off", 010 ] }');
-    expect(documentsOf(patch(future, 'apiVersion: v2\nkind: FutureConfig\nname: one\nmore: 1\n'))[2]).toMatchObject({
-      more: 1,
-    });
+  it('rejects an unknown kind', () => {
+    expect(() => patch('apiVersion: v1alpha1\nkind: FutureConfig\nname: one\n')).toThrow(/is unknown to Talos/);
   });
 
   it('preserves the source text of scalars', () => {

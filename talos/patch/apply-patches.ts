@@ -1,13 +1,14 @@
-import { isSeq, LineCounter, parseDocument, type YAMLSeq } from 'yaml';
 import { checkFields } from '../document/check-fields.ts';
-import { type ConfigDocument, type ConfigProblem, cloneMap, titleOf } from '../document/config-document.ts';
-import { parseDocuments } from '../document/parse-documents.ts';
+import { cloneNode } from '../document/clone-node.ts';
+import { type ConfigDocument, type ConfigProblem, titleOf } from '../document/config-document.ts';
+import { type ParsedDocuments, parseDocuments } from '../document/parse-documents.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { checkConflicts } from '../validate/check-conflicts.ts';
 import { applyJsonPatch } from './apply-json-patch.ts';
 import { MergeError } from './merge-error.ts';
+import { parsePatch } from './parse-patch.ts';
 import { extractDeletions } from './patch-deletions.ts';
-import { type PatchDocument, patchDocuments, renderDocuments } from './patch-documents.ts';
+import { type PatchDocument, type PatchTarget, patchDocuments, renderDocuments } from './patch-documents.ts';
 import { type PatchProblem, patchRefused } from './patch-faults.ts';
 
 export interface ConfigPatch {
@@ -28,7 +29,7 @@ const order = ['all', 'role', 'class', 'machine'] as const satisfies (keyof Patc
 
 /**
  * Applies all patches as this Talos minor does: as strategic merges, or as JSON patches (RFC 6902) if a patch is a
- * list. Documents of unknown kinds pass through unchanged. Throws `talos/patch-refused` with the location of every
+ * list. Throws `talos/patch-refused` with the location of every
  * problem, and never quotes a value.
  */
 export function applyPatches(config: string, layers: PatchLayers, minor: TalosContract): string {
@@ -55,38 +56,41 @@ export function tryPatches(
   let documents = base.documents;
   for (const patch of order.flatMap((layer) => layers[layer] ?? [])) {
     const found: PatchProblem[] = [];
-    const patched = applyPatch(documents, patch, minor, found);
+    // Work on a copy, so that a rejected patch does not affect later ones.
+    const copy = documents.map((document) => ({ ...document, root: cloneNode(document.root) }));
+    const patched = patchInPlace(copy, patch, { minor }, found);
     if (found.length === 0) documents = patched;
     problems.push(...found);
   }
   return { patched: renderDocuments(documents), problems };
 }
 
-function applyPatch(
-  config: readonly ConfigDocument[],
+/** Applies one patch by editing the documents. If it adds to `problems`, they are no longer usable. */
+export function patchInPlace(
+  documents: readonly ConfigDocument[],
   { file, text }: ConfigPatch,
-  minor: TalosContract,
+  target: PatchTarget,
   problems: PatchProblem[],
 ): readonly ConfigDocument[] {
-  // Work on a copy, so that a rejected patch does not affect later ones.
-  const documents = config.map((document) => ({ ...document, root: cloneMap(document.root) }));
-  const json = jsonPatchOf(text);
-  if (json !== undefined) {
-    const [main, ...others] = documents;
+  const { minor, isGenerated = false } = target;
+  const parsed = parsePatch(text);
+  if ('operations' in parsed) {
+    // A generated single-document config may be followed by a network probe.
+    const [main, ...others] = documents.filter(({ kind }) => !(isGenerated && kind === 'TCPProbeConfig'));
     if (main === undefined || others.length > 0) {
       const message = 'is a JSON patch, which Talos supports only for single-document configs';
       problems.push({ place: { file, path: '' }, message });
-      return config;
+      return documents;
     }
-    const refusal = catchMergeError(() => applyJsonPatch(main.root, json.operations));
+    const refusal = catchMergeError(() => applyJsonPatch(main.root, parsed.operations, isGenerated));
     if (refusal !== undefined)
-      problems.push({ place: place(file, refusal.path, json.lineOf(refusal)), message: refusal.message });
+      problems.push({ place: place(file, refusal.path, parsed.lineOf(refusal.at)), message: refusal.message });
     const checked = refusal === undefined ? checkFields(main, minor) : [];
     problems.push(...checked.map((problem) => toPatchProblem({ ...problem, line: 0 }, file)));
     return documents;
   }
-  const patch = readPatch(text, file, minor, problems);
-  const { documents: patched, refusals } = patchDocuments(documents, patch, minor);
+  const patch = readPatch(parsed, file, minor, problems);
+  const { documents: patched, refusals } = patchDocuments(documents, patch, target);
   for (const { document, refusal } of refusals) {
     const line = document.lineOf(refusal.at);
     problems.push({ place: place(file, refusal.path, line), message: `${titleOf(document)}: ${refusal.message}` });
@@ -97,12 +101,11 @@ function applyPatch(
 }
 
 function readPatch(
-  text: string,
+  parsed: ParsedDocuments,
   file: string,
   minor: TalosContract,
   problems: PatchProblem[],
 ): readonly PatchDocument[] {
-  const parsed = parseDocuments(text);
   problems.push(...parsed.problems.map((problem) => toPatchProblem(problem, file)));
   // Since 1.14, Talos checks only the patched result for conflicts.
   if (!isContractAtLeast(minor, 'v1.14'))
@@ -124,17 +127,6 @@ function readPatch(
       problems.push(...checkFields(document, minor).map((problem) => toPatchProblem(problem, file)));
     return [{ ...document, ...deletions }];
   });
-}
-
-/** Returns the operations if the text is a list, which makes it a JSON patch. */
-function jsonPatchOf(
-  text: string,
-): { operations: YAMLSeq; lineOf: (at: MergeError) => number | undefined } | undefined {
-  const lines = new LineCounter();
-  const { contents, errors } = parseDocument(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
-  if (errors.length > 0 || !isSeq(contents)) return undefined;
-  const lineOf = ({ at }: MergeError) => (at?.range ? lines.linePos(at.range[0]).line : undefined);
-  return { operations: contents, lineOf };
 }
 
 function catchMergeError(change: () => void): MergeError | undefined {

@@ -1,5 +1,6 @@
 import { isMap, isSeq, type Node, type Pair, YAMLMap, YAMLSeq } from 'yaml';
-import { cloneMap, isAbsent, join, textOf, valueOf } from '../document/config-document.ts';
+import { cloneNode } from '../document/clone-node.ts';
+import { isAbsent, join, pairOf, textOf, valueOf } from '../document/config-document.ts';
 import { fieldsOf } from '../document/config-fields.ts';
 import type { ListShape, MappingShape, ScalarShape, Shape, TableShape } from '../document/field-shape.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
@@ -35,14 +36,10 @@ export function mergeMapping(
     return;
   }
   for (const [key, field] of fields) {
+    if (field.isOptional && field.kind !== 'scalar' && pairOf(right, key) === undefined) continue;
     const merged = mergeField(valueOf(left, key), valueOf(right, key), field, minor, join(path, key), shape.type);
     put(left, right, key, merged);
   }
-}
-
-/** Like `mergeMapping`, for a document of an unknown kind. Types are inferred from the values. */
-export function mergeUnknown(left: YAMLMap, right: YAMLMap, minor: TalosContract): void {
-  mergeTable(left, right, { ...table, item: anything }, minor, '');
 }
 
 const anything: Shape = { kind: 'scalar', of: 'any', isOptional: false, isReplaced: false };
@@ -70,7 +67,7 @@ function mergeField(
     return left;
   }
   if (left === undefined && shape.kind === 'mapping' && !shape.isOptional && !shape.isReplaced && isMap(right)) {
-    mergeMapping(new YAMLMap(), cloneMap(right), shape, minor, path);
+    mergeMapping(new YAMLMap(), cloneNode(right), shape, minor, path);
     return right;
   }
   return mergePresent(left, right, shape, minor, path);

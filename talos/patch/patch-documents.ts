@@ -1,18 +1,26 @@
-import { type Document, Scalar, type YAMLMap } from 'yaml';
-import { type ConfigDocument, identityOf, mainKeys, pairOf, titleOf } from '../document/config-document.ts';
+import { type Document, isMap, Scalar, type YAMLMap } from 'yaml';
+import { type ConfigDocument, identityOf, mainKeys, nodeAt, pairOf, titleOf } from '../document/config-document.ts';
 import { documentShape } from '../document/config-fields.ts';
 import type { MappingShape, Shape } from '../document/field-shape.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { deletePath } from './delete-path.ts';
 import { MergeError } from './merge-error.ts';
-import { mergeMapping, mergeUnknown } from './merge-node.ts';
+import { mergeMapping } from './merge-node.ts';
 import type { Deletion } from './patch-deletions.ts';
+import { isStockPath } from './stock-paths.ts';
 
 /** One document of a strategic merge patch, with its deletions extracted. */
 export interface PatchDocument extends ConfigDocument {
   readonly deletions: readonly Deletion[];
   /** The document contains only deletions. */
   readonly isEmpty: boolean;
+}
+
+/** The config that a patch is applied to. */
+export interface PatchTarget {
+  readonly minor: TalosContract;
+  /** Rackwright generated it, and the patch may assume what talosctl would have generated. */
+  readonly isGenerated?: boolean;
 }
 
 /** A merge error and the patch document that caused it. */
@@ -29,7 +37,7 @@ export interface DocumentMergeError {
 export function patchDocuments(
   config: readonly ConfigDocument[],
   patch: readonly PatchDocument[],
-  minor: TalosContract,
+  target: PatchTarget,
 ): { documents: readonly ConfigDocument[]; refusals: readonly DocumentMergeError[] } {
   const documents = [...config];
   const refusals: DocumentMergeError[] = [];
@@ -37,7 +45,7 @@ export function patchDocuments(
   const ordered = [...patch.filter(({ kind }) => kind === ''), ...patch.filter(({ kind }) => kind !== '')];
   for (const document of ordered) {
     try {
-      patchOne(documents, document, minor);
+      patchOne(documents, document, target);
     } catch (thrown) {
       if (!(thrown instanceof MergeError)) throw thrown;
       refusals.push({ document, refusal: thrown });
@@ -46,7 +54,7 @@ export function patchDocuments(
   return { documents, refusals };
 }
 
-function patchOne(documents: ConfigDocument[], patch: PatchDocument, minor: TalosContract): void {
+function patchOne(documents: ConfigDocument[], patch: PatchDocument, { minor, isGenerated }: PatchTarget): void {
   const at = documents.findIndex((document) => identityOf(document) === identityOf(patch));
   const found = documents[at];
   const shape = documentShape(minor, patch.kind);
@@ -56,6 +64,8 @@ function patchOne(documents: ConfigDocument[], patch: PatchDocument, minor: Talo
       throw new MergeError('', deletion.at, `lookup failed: the config has no ${titleOf(patch)} to delete from`);
     }
     if (deletion.path.length > 0) {
+      const isImplied = isGenerated && deletion.item === undefined && isStockPath(found.kind, deletion.path);
+      if (isImplied && !hasPath(found.root, deletion.path)) continue;
       deletePath(found.root, deletion, shape ?? unknown, minor);
     } else if (found.kind === '') {
       throw new MergeError('', deletion.at, "can't delete the root of the main document");
@@ -65,14 +75,18 @@ function patchOne(documents: ConfigDocument[], patch: PatchDocument, minor: Talo
   }
   if (patch.isEmpty) return;
   if (found === undefined) append(documents, patch);
-  else if (shape === undefined) mergeUnknown(found.root, patch.root, minor);
-  else mergeMapping(found.root, patch.root, shape satisfies MappingShape, minor);
+  else if (shape !== undefined) mergeMapping(found.root, patch.root, shape satisfies MappingShape, minor);
 }
 
 /**
  * Shape for a kind that this minor lacks or that is newer than the field tables. Types are inferred from the values.
  */
 const unknown: Shape = { kind: 'scalar', of: 'any', isOptional: false, isReplaced: false };
+
+function hasPath(root: YAMLMap, path: readonly string[]): boolean {
+  const parent = nodeAt(root, ...path.slice(0, -1));
+  return isMap(parent) && pairOf(parent, path.at(-1) ?? '') !== undefined;
+}
 
 function append(documents: ConfigDocument[], { deletions: _, isEmpty: __, ...document }: PatchDocument): void {
   if (document.kind === '') documents.unshift(document);
@@ -99,8 +113,7 @@ function plainNull(): Scalar {
 }
 
 function render(root: YAMLMap, source: Document): string {
-  const document = source.clone();
-  document.contents = root;
-  document.directives = undefined;
+  // A view of the source with other contents: the source may be shared, and cloning it is slow.
+  const document = Object.assign(Object.create(source) as Document, { contents: root, directives: undefined });
   return document.toString({ lineWidth: 0, directives: false });
 }

@@ -1,4 +1,5 @@
-import { type Node, Scalar, type YAMLMap } from 'yaml';
+import { type Node, Pair, Scalar, type YAMLMap } from 'yaml';
+import { cloneNode } from '../document/clone-node.ts';
 import { isAbsent, pairOf } from '../document/config-document.ts';
 
 /** Creates a scalar, quoted only if its text needs it. */
@@ -17,7 +18,8 @@ export function put(left: YAMLMap, right: YAMLMap, key: string, value: Node | un
     pair.value = value;
   } else {
     const written = pairOf(right, key);
-    if (written !== undefined) left.items.push(written.value === value ? written : written.clone());
+    if (written !== undefined)
+      left.items.push(written.value === value ? written : new Pair(cloneNode(written.key), value));
     const added = pairOf(left, key);
     if (added !== undefined) added.value = value;
   }

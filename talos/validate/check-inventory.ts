@@ -1,7 +1,22 @@
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
-import { type ConfigDocument, nodeAt, textOf } from '../document/config-document.ts';
+import { isFilledValue } from '../diff/filled-values.ts';
+import { type ConfigDocument, type ConfigProblem, nodeAt, textOf } from '../document/config-document.ts';
 import { parseInstallDiskExpression } from '../document/install-disk-selector.ts';
-import type { ConfigReader } from './config-reader.ts';
+import type { TalosContract } from '../document/talos-contract.ts';
+import { type ConfigReader, readerOf } from './config-reader.ts';
+
+/** Finds references to links that the machine lacks. */
+export function findMissingLinks(
+  documents: readonly ConfigDocument[],
+  minor: TalosContract,
+  machine: TalosObservation,
+): ConfigProblem[] {
+  const problems: ConfigProblem[] = [];
+  const options = { needsInstall: false, madeLinks: createdLinksOf(documents) };
+  for (const document of documents)
+    checkInventory(readerOf(document, minor, problems), document.kind, machine, options);
+  return problems;
+}
 
 /** Rejects references to disks and links that the machine lacks, and ambiguous disk selectors. */
 export function checkInventory(
@@ -72,7 +87,10 @@ function checkLink(
   if (!/^(en|eth)[a-z0-9]+$/.test(name)) return;
   if (links.some((link) => link.name === name || link.altNames?.includes(name))) return;
   const there = links.filter(({ isPhysical }) => isPhysical).map((link) => link.name);
-  document.refuse(path, `link ${name} not found on this machine; available: ${there.join(', ') || 'none'}`);
+  document.refuse(
+    path,
+    `${isFilledValue(name) ? 'the link is' : `link ${name}`} not found on this machine; available: ${there.join(', ') || 'none'}`,
+  );
 }
 
 function checkInstallDisk(main: ConfigReader, disks: readonly Disk[]): void {

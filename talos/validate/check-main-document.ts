@@ -1,8 +1,13 @@
 import { isContractAtLeast } from '../document/talos-contract.ts';
 import { checkCluster } from './check-cluster.ts';
 import { checkAnnotations, checkLabels, checkTaints } from './check-node-metadata.ts';
+import { checkKernelArguments } from './check-overlaps.ts';
 import type { ConfigReader } from './config-reader.ts';
+import { required, valid } from './document-rules.ts';
+import { checkLegacyInterfaces } from './network-rules.ts';
 import { isSubnet } from './network-text.ts';
+import { checkEncryption } from './storage-rules.ts';
+import { kubeletConfig } from './system-rules.ts';
 
 /** Applies the Talos validation rules for the main document (types/v1alpha1, metal mode). */
 export function checkMainDocument(main: ConfigReader, options: { readonly needsInstall: boolean }): void {
@@ -19,6 +24,12 @@ export function checkMainDocument(main: ConfigReader, options: { readonly needsI
   if (role === 'worker') checkNoVip(main);
   checkKubespan(main);
   checkKubelet(main);
+  kubeletConfig('machine.kubelet.extraConfig')(main);
+  checkLegacyInterfaces(main);
+  for (const volume of ['state', 'ephemeral']) checkEncryption(main, `machine.systemDiskEncryption.${volume}`);
+  valid('machine.logging.destinations[].endpoint', /^(tcp|udp):\/\/[^/]/, 'must be a tcp:// or udp:// URL')(main);
+  valid('machine.logging.destinations[].format', /^json_lines$/, 'must be json_lines')(main);
+  required('machine.logging.destinations[].endpoint', 'machine.logging.destinations[].format')(main);
   checkLabels(main, 'machine.nodeLabels');
   checkAnnotations(main, 'machine.nodeAnnotations');
   checkTaints(main, 'machine.nodeTaints');
@@ -42,10 +53,7 @@ function checkInstall(main: ConfigReader): void {
   }
   if (main.has('machine.install.diskSelector.name'))
     main.refuse('machine.install.diskSelector.name', 'is not supported');
-  const hasArgs = main.below('machine.install.extraKernelArgs').length > 0;
-  if (hasArgs && main.isTrue('machine.install.grubUseUKICmdline')) {
-    main.refuse('machine.install.extraKernelArgs', 'has no effect with grubUseUKICmdline; set only one of them');
-  }
+  checkKernelArguments(main);
 }
 
 function checkCa(main: ConfigReader, role: 'controlplane' | 'worker' | undefined): void {

@@ -1,6 +1,7 @@
+import type { ConfigDocument, ConfigProblem } from '../document/config-document.ts';
 import type { TalosContract } from '../document/talos-contract.ts';
 import { isContractAtLeast } from '../document/talos-contract.ts';
-import type { ConfigReader } from './config-reader.ts';
+import { type ConfigReader, readerOf } from './config-reader.ts';
 
 interface Overlap {
   readonly kind: string;
@@ -91,9 +92,29 @@ const overlaps: readonly Overlap[] = [
       'machine.kubelet.skipNodeRegistration',
       'machine.kubelet.registerWithFQDN',
       'machine.kubelet.nodeIP',
+      'cluster.allowSchedulingOnMasters',
+      'machine.nodeLabels',
+      'machine.nodeAnnotations',
+      'machine.nodeTaints',
     ],
   },
 ];
+
+/** Finds the problems that come from mixing the config layouts of different Talos versions. */
+export function findLayoutConflicts(documents: readonly ConfigDocument[], minor: TalosContract): ConfigProblem[] {
+  const problems: ConfigProblem[] = [];
+  const root = documents.find(({ kind }) => kind === '');
+  if (root === undefined) return problems;
+  const main = readerOf(root, minor, problems);
+  for (const document of documents) checkOverlaps(main, readerOf(document, minor, problems), document.kind);
+  checkKernelArguments(main);
+  return problems;
+}
+
+export function checkKernelArguments(main: ConfigReader): void {
+  if (main.below('machine.install.extraKernelArgs').length > 0 && main.isTrue('machine.install.grubUseUKICmdline'))
+    main.refuse('machine.install.extraKernelArgs', 'has no effect with grubUseUKICmdline; set only one of them');
+}
 
 /** Rejects a document whose settings are also in the main document (V1Alpha1ConflictValidate). */
 export function checkOverlaps(main: ConfigReader, document: ConfigReader, kind: string): void {

@@ -7,6 +7,7 @@ import {
   pairOf,
   textOf,
   titleOf,
+  valueOf,
 } from '../document/config-document.ts';
 import type { TalosContract } from '../document/talos-contract.ts';
 
@@ -27,9 +28,9 @@ export interface ConfigReader {
 export function readerOf(document: ConfigDocument, minor: TalosContract, problems: ConfigProblem[]): ConfigReader {
   const find = (path: string): Node | undefined => {
     let node: Node | undefined = document.root;
-    for (const [, key = '', index] of path.matchAll(/(?:^|\.)((?:"[^"]*"|[^.[\]"])+)|\[(\d+)\]/g)) {
-      if (index !== undefined) node = isSeq(node) ? (node.items[Number(index)] as Node | undefined) : undefined;
-      else node = isMap(node) ? nodeAt(node, key.startsWith('"') ? key.slice(1, -1) : key) : undefined;
+    for (const step of stepsOf(path)) {
+      if (typeof step === 'number') node = isSeq(node) ? (node.items[step] as Node | undefined) : undefined;
+      else node = isMap(node) ? valueOf(node, step) : undefined;
     }
     return isAbsent(node) ? undefined : node;
   };
@@ -72,4 +73,20 @@ function keyOf(root: Node, path: string): Node | undefined {
   const holder = isMap(root) && !/[[\]"]/.test(path) ? (keys.length === 0 ? root : nodeAt(root, ...keys)) : undefined;
   const pair = isMap(holder) ? pairOf(holder, last) : undefined;
   return pair?.key as Node | undefined;
+}
+
+const parsedPaths = new Map<string, readonly (string | number)[]>();
+const maxParsedPaths = 10_000;
+
+/** Splits a path into keys and list indexes. The same few paths are read for every machine, so they are cached. */
+function stepsOf(path: string): readonly (string | number)[] {
+  let steps = parsedPaths.get(path);
+  if (steps === undefined) {
+    steps = [...path.matchAll(/(?:^|\.)((?:"[^"]*"|[^.[\]"])+)|\[(\d+)\]/g)].map(([, key = '', index]) =>
+      index === undefined ? key.replace(/^"(.*)"$/s, '$1') : Number(index),
+    );
+    if (parsedPaths.size >= maxParsedPaths) parsedPaths.clear();
+    parsedPaths.set(path, steps);
+  }
+  return steps;
 }

@@ -135,9 +135,9 @@ extra: 1
     expect(validateConfig(text, { minor: 'v1.14' })).toEqual([]);
   });
 
-  it('accepts an unknown kind and rejects a known one that is too new', () => {
+  it('rejects an unknown kind and a known one that is too new', () => {
     const document = (kind: string) => `---\napiVersion: v1alpha1\nkind: ${kind}\n`;
-    expect(validate(`${good}${document('FutureConfig')}x: 1\n`)).toEqual([]);
+    expect(validate(`${good}${document('FutureConfig')}x: 1\n`)).toMatchObject([{ path: 'kind' }]);
     expect(validate(`${good}${document('EnvironmentConfig')}`)[0]?.message).toBe(
       'EnvironmentConfig requires Talos v1.13; this config is for v1.12',
     );

@@ -2,6 +2,7 @@ import { readStorage } from '../../../cluster/index.ts';
 import type { Journal } from '../../../core/journal/journal.ts';
 import { done, type Plan } from '../../../core/plan/step.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { allTalosOf } from '../../../core/rack-spec/talos-of.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { installerExtensions } from '../../../talos/index.ts';
 import { waitForReplicas } from './wait-for-replicas.ts';
@@ -10,7 +11,8 @@ type Rack = Pick<RackSpec, 'machines' | 'talos'>;
 
 /** Whether the rack may have DRBD volumes. Pools may have been created by hand, and a custom image may include DRBD. */
 export const mayHaveVolumes = (spec: Rack): boolean =>
-  spec.machines.some(({ storage = [] }) => storage.length > 0) || (installerExtensions(spec)?.includes('drbd') ?? true);
+  spec.machines.some(({ storage = [] }) => storage.length > 0) ||
+  allTalosOf(spec).some((one) => installerExtensions(one)?.includes('drbd') ?? true);
 
 /**
  * Checks all volumes after a machine is back, including those with no replica on it: pods evicted from it may have left

@@ -4,7 +4,7 @@ import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/s
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
-import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
+import { type DiskId, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
 import { decodeMachineHistory, encodeMachineSnapshot, resetStepId } from '../../../rack/memory/machine-history.ts';
 import { drbdDevices, unprobedDrbdCandidate } from '../../disruption/gates/drbd-devices.ts';
 import { decodeOtherDisks, encodeOtherDisks, type WipedDisk } from './other-wiped-disks.ts';
@@ -129,14 +129,14 @@ export function resetMachine({
  */
 export function systemDiskId({ disks, systemDisk }: TalosObservation): DiskId | undefined {
   const disk = disks.find((one) => one.name === systemDisk);
-  return disk === undefined ? undefined : idOf(disk, disks);
+  return disk === undefined ? undefined : systemIdOf(disk, disks);
 }
 
 /** Describes what remains of an install. If the wiped disk was not recorded, all disks are checked. */
 function describeLeftovers({ systemDisk, disks, leftovers }: TalosObservation, wiped?: string): string | undefined {
   if (systemDisk !== undefined) return `with Talos still on ${systemDisk}`;
   const concerned = disks.filter((disk) =>
-    wiped === undefined ? !disk.readOnly && disk.transport !== undefined : idOf(disk, disks) === wiped,
+    wiped === undefined ? !disk.readOnly && disk.transport !== undefined : systemIdOf(disk, disks) === wiped,
   );
   if (wiped !== undefined && concerned.length === 0) return `but does not list the wiped disk ${wiped}`;
   const unread = concerned.find(({ isUnprobed }) => isUnprobed);

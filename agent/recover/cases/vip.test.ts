@@ -5,7 +5,7 @@ import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { healthyCluster } from '../../status/testing/healthy-cluster.ts';
 import { vipLost } from './vip.ts';
 
-const { vip, interface: name } = spec.network;
+const { vip = '', interface: name } = spec.network;
 const { signal } = new AbortController();
 const [ours, stranger] = ['52:54:00:00:00:01', '02:00:00:00:00:66'];
 const neighbour = vip.replace(/\d+$/, '250');

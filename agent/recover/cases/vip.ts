@@ -80,6 +80,7 @@ async function settledVip(rack: OpenRack): Promise<VipFacts> {
 /** Throws if a host other than a control plane uses the VIP, which no reboot can fix. */
 async function ensureNoAddressConflict(rack: OpenRack): Promise<void> {
   const { vip, interface: interfaceName } = rack.options.rackFile.spec.network;
+  if (vip === undefined) return;
   const expected = memberDeps(rack).controlPlanes.flatMap(({ name }) =>
     rack.memory.installOf(name).macs.flatMap((mac) => parseMac(mac) ?? []),
   );

@@ -38,14 +38,14 @@ export async function readRecoveryFacts(rack: OpenRack): Promise<RecoveryFacts> 
       );
   const [machines, vip, switches, slow] = await Promise.all([
     Promise.all(answers.machines.map((machine) => findInMaintenanceMode(rack, machine))),
-    inspectVip(rack, answering),
+    spec.network.vip === undefined ? undefined : inspectVip(rack, answering),
     inspectPowerStates(rack, answers.machines),
     Promise.all(answering.map(async (entry) => [entry.name, await slowOf(entry)] as const)),
   ]);
   const replicas = await inspectReplicaShortages(rack, answers);
   const names = spec.machines.map(({ name }) => name);
   return {
-    ...{ ...answers, machines, vip, switches },
+    ...{ ...answers, machines, ...(vip && { vip }), switches },
     memory: await readJournalFacts(`${stateDirectory}/journal.jsonl`, spec, ports),
     restore: memory.restore.stage(),
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
@@ -56,8 +56,8 @@ export async function readRecoveryFacts(rack: OpenRack): Promise<RecoveryFacts> 
     slowSyncs: new Map(slow.flatMap(([name, waits]) => (waits === undefined ? [] : [[name, waits] as const]))),
     unknown: [
       ...slow.filter(([, waits]) => waits === undefined).map(([name]) => `the etcd log of ${name} timed out`),
-      ...(vip.timedOut ?? []).map((name) => `the addresses of ${name} timed out`),
-      ...(vip.isVipTimedOut === true && !isNoResponse(answers.kubernetes)
+      ...(vip?.timedOut ?? []).map((name) => `the addresses of ${name} timed out`),
+      ...(vip?.isVipTimedOut === true && !isNoResponse(answers.kubernetes)
         ? ['the readiness check at the VIP timed out']
         : []),
       ...replicas.unknown,

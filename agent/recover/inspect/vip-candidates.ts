@@ -13,7 +13,8 @@ export async function vipCandidates(rack: OpenRack): Promise<readonly string[]> 
   const names: string[] = [];
   for (const entry of memberDeps(rack).controlPlanes) {
     const config = await rack.cluster.talos(entry, (client) => readConfig(client, { signal: stop }));
-    if (config !== undefined && vipsInConfig(config).includes(rackFile.spec.network.vip)) names.push(entry.name);
+    if (config !== undefined && vipsInConfig(config).some((vip) => vip === rackFile.spec.network.vip))
+      names.push(entry.name);
   }
   const bootedAt = (name: string) =>
     rack.journal.entries.findLastIndex(

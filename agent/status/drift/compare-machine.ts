@@ -55,7 +55,7 @@ export function compareMachine(
   return {
     config,
     differences: [
-      ...compareSystem(spec, observation),
+      ...compareSystem(spec, entry, observation),
       ...compareDisk(entry, observation),
       ...compareAddress(entry, observation),
       ...kubernetes.map(({ component, runs, wanted }) => ({
@@ -85,8 +85,8 @@ export function compareMachine(
   };
 }
 
-function compareSystem(spec: RackSpec, observation: TalosObservation): readonly Difference[] {
-  const target = upgradeTarget(spec);
+function compareSystem(spec: RackSpec, entry: MachineSpec, observation: TalosObservation): readonly Difference[] {
+  const target = upgradeTarget(spec, entry);
   if (runsTarget(observation, target)) return [];
   return [
     {

@@ -195,7 +195,7 @@ async function describeNow(
   if (machine === undefined) return 'nothing';
   const { entry, observation } = machine;
   const { next } = await cluster.talos(entry, (client) => readBootEntries(client, { signal: options.stop }));
-  const target = upgradeTarget(options.rackFile.spec);
+  const target = upgradeTarget(options.rackFile.spec, entry);
   const warning = runsTarget(observation, target)
     ? ''
     : `. The rack file still specifies ${systemName(target)}: revert talos.version, or the next upgrade will install it again`;

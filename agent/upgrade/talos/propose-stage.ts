@@ -17,8 +17,10 @@ export async function proposeStage(
 ): Promise<Proposal<undefined>> {
   const { spec } = options.rackFile;
   const target = upgradeTarget(spec);
-  const machines = seen.filter(({ observation }) => !runsTarget(observation, target)).map(({ entry }) => entry);
-  const plan = stagePlan(machines, { find: machineFinder({ spec, ...watch }), cluster, target });
+  const machines = seen
+    .filter(({ entry, observation }) => !runsTarget(observation, upgradeTarget(spec, entry)))
+    .map(({ entry }) => entry);
+  const plan = stagePlan(machines, { find: machineFinder({ spec, ...watch }), cluster, spec, target });
   const viewed = { spec: { ...spec, machines }, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() };
   return {
     view: { ...(await viewPlan(viewed, plan)), estimatedMinutes: estimatePlan(plan) },

@@ -1,12 +1,6 @@
 import type { PlannedMachine, PlanView } from '../../../core/plan/plan-view.ts';
 import type { Plan } from '../../../core/plan/step.ts';
-import {
-  runsTarget,
-  systemName,
-  systemOf,
-  type UpgradeTarget,
-  upgradeTarget,
-} from '../../../rack/machines/upgrade-target.ts';
+import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
 import { settingsAfter } from '../../../rack/memory/check-settings.ts';
 import { interruptedMachine } from '../../../rack/memory/last-started.ts';
 import { upgradeStepId } from '../../../rack/memory/machine-history.ts';
@@ -41,9 +35,11 @@ export async function proposeUpgrade(
   const { only, through } = options;
   const { spec } = options.rackFile;
   const target = upgradeTarget(spec);
-  const behind = seen.filter(({ observation }) =>
+  const behind = seen.filter(({ entry, observation }) =>
     // With `--through`, a machine that is ahead of an intermediate version is not downgraded to it.
-    through === undefined ? !runsTarget(observation, target) : isBehind(observation, target),
+    through === undefined
+      ? !runsTarget(observation, upgradeTarget(spec, entry))
+      : isBehind(observation, upgradeTarget(spec, entry)),
   );
   for (const { entry, observation } of behind) ensureDirectUpgrade(entry.name, observation.version, target.version);
   // A machine that already runs the new version may still be cordoned by an interrupted run.
@@ -53,8 +49,9 @@ export async function proposeUpgrade(
     ...pendingVolumeChecks(spec, rack.journal),
     isSoakOpen ? interruptedMachine(rack.journal, upgradeStepId) : undefined,
   ];
-  const isUnfinished = ({ entry: { name }, observation }: ObservedMachine) =>
-    cordoned.includes(name) || (unseen.includes(name) && runsTarget(observation, target));
+  const isUnfinished = ({ entry, observation }: ObservedMachine) =>
+    cordoned.includes(entry.name) ||
+    (unseen.includes(entry.name) && runsTarget(observation, upgradeTarget(spec, entry)));
   const pending = seen.filter((one) => behind.includes(one) || isUnfinished(one));
   const machines = pending.map(({ entry }) => entry);
   // All machines already run the target, perhaps upgraded by other means: record it as the cluster's version.
@@ -69,7 +66,7 @@ export async function proposeUpgrade(
     isAlone: (name) => pending.some((one) => one.entry.name === name && mayHaveDrbd(one)),
   });
   const plan = upgradePlan(batches, upgradeDeps(rack), options);
-  const view = await viewGates(rack, plan, await viewUpgrade(rack, { plan, seen, target }));
+  const view = await viewGates(rack, plan, await viewUpgrade(rack, { plan, seen }));
   const booting = behind.map(({ entry }) => entry);
   return {
     view,
@@ -86,8 +83,8 @@ export async function proposeUpgrade(
     },
     assumed: undefined,
     plan: () => plan,
-    ask: () => approveUpgrade(rack, { view, behind, options, target }),
-    done: `${machines.map(({ name }) => name).join(', ')} run${machines.length === 1 ? 's' : ''} Talos ${systemName(target)}`,
+    ask: () => approveUpgrade(rack, { view, behind, options }),
+    done: `${machines.map(({ name }) => name).join(', ')} run${machines.length === 1 ? 's' : ''} Talos ${machines.some(({ talos }) => talos !== undefined) ? target.version : systemName(target)}`,
   };
 }
 
@@ -97,18 +94,15 @@ export async function proposeUpgrade(
  */
 async function viewUpgrade(
   { options, watch, journal }: OpenRack,
-  {
-    plan,
-    seen,
-    target,
-  }: { readonly plan: Plan; readonly seen: readonly ObservedMachine[]; readonly target: UpgradeTarget },
+  { plan, seen }: { readonly plan: Plan; readonly seen: readonly ObservedMachine[] },
 ): Promise<PlanView> {
   const spec = { ...options.rackFile.spec, machines: seen.map(({ entry }) => entry) };
   const learned = measuredStepMinutes(journal.entries);
   const viewed = { spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map(), learned };
   const view = await viewPlan(viewed, plan);
   const withChange = (machine: PlannedMachine): PlannedMachine => {
-    const observation = seen.find(({ entry }) => entry.name === machine.name)?.observation;
+    const { entry, observation } = seen.find((one) => one.entry.name === machine.name) ?? {};
+    const target = upgradeTarget(spec, entry);
     if (observation === undefined || runsTarget(observation, target)) return { ...machine, changes: [] };
     const before = systemName(systemOf(observation));
     return { ...machine, changes: [{ document: 'system', path: 'Talos', before, after: systemName(target) }] };
@@ -123,12 +117,10 @@ async function approveUpgrade(
     view,
     behind,
     options,
-    target,
   }: {
     readonly view: PlanView;
     readonly behind: readonly ObservedMachine[];
     readonly options: Pick<UpgradeOptions, 'approval'>;
-    readonly target: UpgradeTarget;
   },
 ): Promise<undefined> {
   const { memory, journal } = rack;
@@ -139,11 +131,17 @@ async function approveUpgrade(
   if (again.length === 0 && (behind.length === 0 || behind.some(isUnfinished))) return;
   const by = await requestApproval(view, [], options.approval);
   await recordTalosVersion(rack, by, view.digest);
-  for (const { entry } of again) await memory.allowUpgrade(entry.name, `to ${systemName(target)}, by ${by}`);
+  for (const { entry } of again)
+    await memory.allowUpgrade(
+      entry.name,
+      `to ${systemName(upgradeTarget(rack.options.rackFile.spec, entry))}, by ${by}`,
+    );
 }
 
 async function recordTalosVersion({ memory, options }: OpenRack, by: string, plan = 'none'): Promise<void> {
   const none = { disks: {}, found: {}, machines: {} };
-  const settings = settingsAfter(options.rackFile.spec, memory, (path) => path.startsWith('talos.'));
+  const settings = settingsAfter(options.rackFile.spec, memory, (path) =>
+    /^(talos\.|machines\.[^.]+\.talos$)/.test(path),
+  );
   await memory.recordApproval({ plan, by, ...none, settings });
 }

@@ -1,5 +1,6 @@
 import type { Journal } from '../../../core/journal/journal.ts';
 import type { Clock } from '../../../core/ports.ts';
+import { type MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import { type UpgradeTarget, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
@@ -17,6 +18,7 @@ import type { UpgradeMachineOptions } from './steps/upgrade-machine.ts';
 export interface UpgradeDeps extends HealthDeps {
   readonly claim: Pick<ClusterLock, 'step' | 'gate'>;
   readonly journal: Pick<Journal, 'pastOf' | 'entries' | 'append'>;
+  /** The rack's image. Use `targetOf` for a machine's. */
   readonly target: UpgradeTarget;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly backup: Omit<BackupStepOptions, 'after'>;
@@ -27,6 +29,9 @@ export interface UpgradeDeps extends HealthDeps {
   readonly isBegun: (name: string) => boolean;
   readonly hasGoneBack: UpgradeMachineOptions['hasGoneBack'];
 }
+
+export const targetOf = ({ spec, target }: Pick<UpgradeDeps, 'spec' | 'target'>, entry: MachineSpec): UpgradeTarget =>
+  entry.talos === undefined ? target : upgradeTarget(spec, entry);
 
 export function upgradeDeps(rack: OpenRack): UpgradeDeps {
   const { watch, cluster, claim, options, ports, journal } = rack;

@@ -8,7 +8,7 @@ import { waitForMaintenanceWindow } from '../rollout/maintenance-window.ts';
 import type { UpgradePace } from '../rollout/upgrade-pace.ts';
 import type { UpgradePolicy } from '../upgrade-policy.ts';
 import { prePullInstaller } from './steps/pre-pull-installer.ts';
-import type { UpgradeDeps } from './upgrade-deps.ts';
+import { targetOf, type UpgradeDeps } from './upgrade-deps.ts';
 import { upgradeStepsFor } from './upgrade-steps.ts';
 
 /**
@@ -49,9 +49,12 @@ export function upgradePlan(
 /** Pre-pulls the installer on every machine and changes nothing else. */
 export const stagePlan = (
   machines: readonly MachineSpec[],
-  { find, cluster, target }: Pick<UpgradeDeps, 'find' | 'cluster' | 'target'>,
+  { find, cluster, ...deps }: Pick<UpgradeDeps, 'find' | 'cluster' | 'spec' | 'target'>,
   after: readonly string[] = [],
-): Plan => machines.map((entry) => prePullInstaller(entry, { find, talos: cluster.talos, target, after }));
+): Plan =>
+  machines.map((entry) =>
+    prePullInstaller(entry, { find, talos: cluster.talos, target: targetOf(deps, entry), after }),
+  );
 
 const idsOf = (steps: readonly Step[]) => steps.map(({ id }) => id);
 

@@ -23,7 +23,7 @@ import { pendingImageOf } from './steps/pending-image.ts';
 import { ensureInstaller } from './steps/pre-pull-installer.ts';
 import { upgradeMachine } from './steps/upgrade-machine.ts';
 import { findOnNewVersion } from './steps/watch-reboot.ts';
-import type { UpgradeDeps } from './upgrade-deps.ts';
+import { targetOf, type UpgradeDeps } from './upgrade-deps.ts';
 
 /** The upgrade steps of one machine, in sequence. `beside` lists all machines that go down together. */
 export function upgradeStepsFor(
@@ -33,7 +33,8 @@ export function upgradeStepsFor(
   { after, beside }: { readonly after: readonly string[]; readonly beside: readonly string[] },
 ): readonly Step[] {
   const { name } = entry;
-  const { spec, target, cluster, find, clock, askEtcd, recordFailure, hasGoneBack, journal } = deps;
+  const target = targetOf(deps, entry);
+  const { spec, cluster, find, clock, askEtcd, recordFailure, hasGoneBack, journal } = deps;
   const { kube, talos } = cluster;
   const gates = [
     ...shutdownGates(entry, deps, policy, beside),
@@ -132,7 +133,9 @@ function adaptConfig(
  * Checks the boot entry before the uncordon. If `talos.version` is reverted after a failed upgrade, the machine runs
  * the target version, but its default boot entry may still be the broken one.
  */
-function nextBootGate(entry: MachineSpec, { cluster, find, target, journal }: UpgradeDeps): Gate {
+function nextBootGate(entry: MachineSpec, deps: UpgradeDeps): Gate {
+  const { cluster, find, journal } = deps;
+  const target = targetOf(deps, entry);
   const gate = bootEntryGate(entry.name);
   return {
     ...gate,

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
-import { exportSecrets, importSecrets } from '../../../rack/index.ts';
+import { decryptIfNeeded, exportSecrets, importSecrets, readSourceText } from '../../../rack/index.ts';
 import { fileMissing } from '../../session/paths/file-missing.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
@@ -19,8 +19,10 @@ type SecretsTransfer = (rackPath: string, secretsFile: string, flags: SecretsFla
 export const importSecretsFile: SecretsTransfer = (rackPath, secretsFile, flags, world) =>
   reportFaults(world, async () => {
     const place = await loadRack(rackPath, flags, world);
-    const text = await world.files.readText(resolve(world.workingDirectory, secretsFile));
-    if (text === undefined) throw fileMissing({ path: secretsFile });
+    const path = resolve(world.workingDirectory, secretsFile);
+    const written = await readSourceText(path, secretsFile, world.files);
+    if (written === undefined) throw fileMissing({ path: secretsFile });
+    const text = await decryptIfNeeded({ path, name: secretsFile, text: written }, world.runProgram);
     await storeRackSecret(place, world, async () => {
       const secrets = secretsAt(place, world);
       await importSecrets({ secrets, text });

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
+import { allTalosOf } from '../../../core/rack-spec/talos-of.ts';
 import { plural } from '../../../core/values/plural.ts';
 import {
   AssetCache,
@@ -15,6 +16,7 @@ import {
   verifyAssets,
 } from '../../../pxe/index.ts';
 import { type RackAssets, rackAssets } from '../../../rack/index.ts';
+import { renderSchematic, type Schematic, schematicId } from '../../../talos/index.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
 import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
@@ -39,7 +41,11 @@ const certificateMissing = defineFault<{ path: string }>('bin/certificate-missin
   remedy: () => 'Download it from FACTORY/secureboot/signing-cert.pem, verify it, and commit it next to the rack file.',
 });
 
-async function loadRackAssets(path: string, flags: AssetFlags, world: World): Promise<RackAssets> {
+async function loadRackAssets(
+  path: string,
+  flags: AssetFlags,
+  world: World,
+): Promise<RackAssets & { readonly machineSchematics: readonly Schematic[] }> {
   const { rackFile, directory, cacheDirectory } = await loadRack(path, {}, world);
   const { spec } = rackFile;
   const typed = flags.certificate === undefined ? undefined : resolve(world.workingDirectory, flags.certificate);
@@ -50,8 +56,12 @@ async function loadRackAssets(path: string, flags: AssetFlags, world: World): Pr
   const cache = new AssetCache(folder, world);
   const { site, schematicText } = rackAssets({ spec, directory, cache, certificate });
   const architectures = (['amd64', 'arm64'] as const).filter((one) => flags.arch?.includes(one));
+  const inline = allTalosOf(spec)
+    .slice(1)
+    .flatMap(({ talos }) => (typeof talos.schematic === 'object' ? [talos.schematic as Schematic] : []));
   return {
     schematicText,
+    machineSchematics: inline,
     site: {
       ...site,
       ...(flags.arch === undefined ? {} : { architectures }),
@@ -70,7 +80,12 @@ export const pullImages = (path: string, flags: AssetFlags, world: World) =>
   reportFaults(world, () => pull(path, flags, world));
 
 async function pull(path: string, flags: AssetFlags, world: World): Promise<ExitCode> {
-  const { site, schematicText } = await loadRackAssets(path, flags, world);
+  const { site, schematicText, machineSchematics } = await loadRackAssets(path, flags, world);
+  // Machines boot the rack's image, but the factory must also know the schematics of their own installers.
+  for (const schematic of flags.dryRun === true ? [] : machineSchematics) {
+    const registration = { factory: site.factory, id: schematicId(schematic), text: renderSchematic(schematic) };
+    await registerSchematic(registration, world.openHttp, AbortSignal.timeout(60_000));
+  }
   const missing = (await listAssets(site, world.files)).filter(({ isCached }) => !isCached);
   if (missing.length === 0) {
     printLines(world, ['All boot assets are cached.']);

@@ -35,16 +35,17 @@ export const validate = (path: string, { output }: ValidateFlags, world: World):
       workers: count('worker'),
       classes: Object.keys(spec.classes ?? {}),
       missingFiles: missing,
+      warnings: rackFile.warnings ?? [],
     };
     if (output === 'json' || output === 'yaml') world.out.write(await renderDocument(found, output));
     else {
       const { rack, talos, kubernetes, controlPlanes, workers } = found;
       const what = `${plural(controlPlanes, 'control plane')}, ${plural(workers, 'worker')}, Talos ${talos}, Kubernetes ${kubernetes}`;
       printLines(world, [`${path} is valid: ${rack}, ${what}`]);
-      printLines(
-        world,
-        missing.map((name) => `  missing file: ${name}`),
-      );
+      printLines(world, [
+        ...missing.map((name) => `  missing file: ${name}`),
+        ...found.warnings.map((text) => `  warning: ${text}`),
+      ]);
     }
     return 0;
   });

@@ -6,6 +6,7 @@ import {
   parseRackName,
   type RackFile,
   rackFileMissing,
+  readSourceText,
   withClassMachines,
 } from '../../../rack/index.ts';
 import { assetCacheOf } from '../paths/cache-paths.ts';
@@ -35,14 +36,23 @@ export interface LoadedRack {
  */
 export async function loadRack(
   path: string,
-  flags: { readonly state?: string; readonly needsState?: false },
-  { files, env, workingDirectory }: Pick<World, 'files' | 'env' | 'workingDirectory'>,
+  flags: { readonly state?: string; readonly needsState?: false; readonly allowsMissingSecrets?: boolean },
+  {
+    files,
+    env,
+    workingDirectory,
+    runProgram,
+  }: Pick<World, 'files' | 'env' | 'workingDirectory'> & Partial<Pick<World, 'runProgram'>>,
 ): Promise<LoadedRack> {
   const file = resolve(workingDirectory, path);
-  const text = await files.readText(file);
+  const text = await readSourceText(file, path, files);
   if (text === undefined) throw rackFileMissing({ file: path });
   const directory = dirname(file);
-  const rackFile = await loadRackFile({ file: path, text, directory }, files);
+  const rackFile = await loadRackFile({ file: path, text, directory }, files, {
+    env,
+    ...(runProgram && { runProgram }),
+    allowsMissing: flags.allowsMissingSecrets === true,
+  });
   if (flags.state === undefined && flags.needsState !== false)
     await ensureStateNotInRootHome(rackFile.spec.name, { env, files });
   const stateDirectory = resolve(workingDirectory, flags.state ?? stateDirectoryOf(rackFile.spec.name, env));

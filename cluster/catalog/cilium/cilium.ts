@@ -19,11 +19,12 @@ export const cilium: Component = {
   chart: ciliumChart,
   // Talos admits privileged pods in kube-system, and the Cilium tools expect it there.
   namespace: { name: 'kube-system' },
-  values: ({ replicas, has }) => ({
+  values: ({ replicas, has, isDualStack }) => ({
     ...kubePrism,
     kubeProxyReplacement: true,
     // VM traffic bypasses the sockets of its pod. Without this, VMs cannot reach any Service, including DNS.
     ...(has('kubevirt') ? { socketLB: { hostNamespaceOnly: true } } : {}),
+    ...(isDualStack ? { ipv6: { enabled: true } } : {}),
     ipam: { mode: 'kubernetes' },
     // Talos already mounts the cgroup file system.
     cgroup: { autoMount: { enabled: false }, hostRoot: '/sys/fs/cgroup' },

@@ -1,31 +1,43 @@
-import { isHostOf, parseIpv4, parseIpv4Subnet, subnetContains, subnetsOverlap } from '../../values/ipv4.ts';
+import { isHostOf, isInSubnet, parseIpv4, parseIpv4Subnet, subnetContains, subnetsOverlap } from '../../values/ipv4.ts';
 import { plural } from '../../values/plural.ts';
 import { canonicalUuid } from '../../values/smbios-uuid.ts';
+import { extraLinksOf } from '../keys/machine-network.ts';
 import { parseAddressRange } from '../keys/scalars.ts';
+import { type MachineSubnet, subnetOf } from '../rack-network.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { type ReportIssue, renderPath } from './report-issue.ts';
 
 type Path = readonly (string | number)[];
 
-/** Checks that every address is a host address in `network.subnet`. */
+/** Checks that every address is a host address in `network.subnet` or in one of `network.subnets`. */
 export function checkSubnet(spec: RackFileSpec, refuse: ReportIssue): void {
   const { network, machines } = spec;
-  const subnet = parseIpv4Subnet(network.subnet);
-  const check = (path: Path, text: string | undefined, value = text === undefined ? undefined : parseIpv4(text)) => {
+  const check = (path: Path, text: string | undefined, home = subnetOf(spec, text ?? '')) => {
+    const [subnet, value] = [parseIpv4Subnet(home.subnet), parseIpv4(text ?? '')];
     if (subnet === undefined || value === undefined || isHostOf(subnet, value)) return;
     const what = subnetContains(subnet, value) ? 'is not a host address in' : 'is outside';
-    refuse(path, `${String(text)} ${what} network.subnet; allowed: an address in ${network.subnet}`);
+    const name = home === network ? 'network.subnet' : 'its subnet';
+    refuse(
+      path,
+      `${String(text)} ${what} ${name}; allowed: an address in ${home.subnet}, or in a subnet under network.subnets`,
+    );
   };
   check(['network', 'vip'], network.vip);
-  check(['network', 'gateway'], network.gateway);
+  // A gateway outside its subnet is reached through an on-link route.
+  for (const { path, home } of subnetsWithPaths(spec))
+    if (isInSubnet(home.gateway ?? '', home.subnet)) check([...path, 'gateway'], home.gateway, home);
   for (const [index, machine] of machines.entries()) check(['machines', index, 'address'], machine.address);
   for (const { path, addresses } of rangesOf(spec)) {
-    const range = parseAddressRange(addresses);
-    const [first, last] = addresses.split('-').map((part) => part.trim());
-    check(path, first, range?.first);
-    check(path, last, range?.last);
+    const [first = '', last] = addresses.split('-').map((part) => part.trim());
+    check(path, first);
+    check(path, last, subnetOf(spec, first));
   }
 }
+
+const subnetsWithPaths = ({ network }: RackFileSpec): { path: Path; home: MachineSubnet }[] => [
+  { path: ['network'], home: network },
+  ...(network.subnets ?? []).map((home, at) => ({ path: ['network', 'subnets', at], home })),
+];
 
 /** The address ranges that the rack file allocates from, each with its required size. */
 const rangesOf = ({ classes = {}, platform }: RackFileSpec) => [
@@ -41,9 +53,10 @@ const rangesOf = ({ classes = {}, platform }: RackFileSpec) => [
 ];
 
 /** Checks that the node, pod and service subnets do not overlap. */
-export function checkOverlaps({ network, cluster }: RackFileSpec, refuse: ReportIssue): void {
+export function checkOverlaps(spec: RackFileSpec, refuse: ReportIssue): void {
+  const { cluster } = spec;
   const named = [
-    { path: ['network', 'subnet'], text: network.subnet },
+    ...subnetsWithPaths(spec).map(({ path, home }) => ({ path: [...path, 'subnet'], text: home.subnet })),
     { path: ['cluster', 'podSubnet'], text: cluster.podSubnet },
     { path: ['cluster', 'serviceSubnet'], text: cluster.serviceSubnet },
   ];
@@ -73,7 +86,7 @@ export function checkPorts({ boot: { ports } }: RackFileSpec, refuse: ReportIssu
 }
 
 /**
- * Checks that names, identities, addresses and disks are unique, and that class and Service ranges overlap nothing
+ * Checks that names, identities and addresses are unique, and that class and Service ranges overlap nothing
  * else.
  */
 export function checkUniqueness(spec: RackFileSpec, refuse: ReportIssue): void {
@@ -87,21 +100,21 @@ export function checkUniqueness(spec: RackFileSpec, refuse: ReportIssue): void {
     else refuse(path, `${value} is used twice; first used at ${earlier}`);
   };
   claim('address', network.vip, ['network', 'vip']);
-  claim('address', network.gateway, ['network', 'gateway']);
+  // One on-link gateway may serve several subnets.
+  for (const { path, home } of subnetsWithPaths(spec))
+    if (isInSubnet(home.gateway ?? '', home.subnet)) claim('address', home.gateway, [...path, 'gateway']);
+  const bmcs = new Set<string | undefined>();
   for (const [index, machine] of machines.entries()) {
     claim('name', machine.name, ['machines', index, 'name']);
     claim('uuid', machine.uuid, ['machines', index, 'uuid']);
     claim('mac', machine.mac, ['machines', index, 'mac']);
     claim('address', machine.address, ['machines', index, 'address']);
     // Machines in one chassis may share a BMC, which distinguishes them by UUID.
-    const isOfChassis = machines.slice(0, index).some(({ bmc }) => bmc?.address === machine.bmc?.address);
-    if (!isOfChassis) claim('address', machine.bmc?.address, ['machines', index, 'bmc', 'address']);
-    claim('serial', machine.disk?.serial, ['machines', index, 'disk', 'serial']);
-    claim('wwid', machine.disk?.wwid, ['machines', index, 'disk', 'wwid']);
-    for (const [at, vlan] of (machine.network?.vlans ?? []).entries())
-      claim('address', vlan.address?.split('/')[0], ['machines', index, 'network', 'vlans', at, 'address']);
-    for (const [at, link] of (machine.network?.links ?? []).entries())
-      claim('address', link.address?.split('/')[0], ['machines', index, 'network', 'links', at, 'address']);
+    if (!bmcs.has(machine.bmc?.address)) claim('address', machine.bmc?.address, ['machines', index, 'bmc', 'address']);
+    bmcs.add(machine.bmc?.address);
+    claim('address6', machine.address6?.split('/')[0]?.toLowerCase(), ['machines', index, 'address6']);
+    for (const { key, at, address } of extraLinksOf(machine.network))
+      claim('address', address?.split('/')[0], ['machines', index, 'network', key, at, 'address']);
   }
   const taken = [...first].flatMap(([key, path]) => {
     const value = key.startsWith('address ') ? parseIpv4(key.slice('address '.length)) : undefined;

@@ -1,5 +1,5 @@
 import { isInSubnet, parseIpv4, parseIpv4Subnet, subnetContains } from '../../values/ipv4.ts';
-import type { MachineNetwork } from '../keys/machine-network.ts';
+import { extraLinksOf, type MachineNetwork } from '../keys/machine-network.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
 import type { ReportIssue } from './report-issue.ts';
@@ -66,7 +66,7 @@ export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: 
     const path = ['classes', name, 'network'];
     checkNetwork(network, path, refuse);
     // A static address in a class would be shared by all its machines.
-    for (const key of ['vlans', 'links'] as const) {
+    for (const key of ['vlans', 'links', 'bonds'] as const) {
       for (const [at, one] of (network[key] ?? []).entries()) {
         if (one.address === undefined) continue;
         refuse(
@@ -86,7 +86,13 @@ export function checkNetworks({ machines, classes = {} }: RackFileSpec, refuse: 
 }
 
 function checkNetwork(network: MachineNetwork, path: readonly (string | number)[], refuse: ReportIssue): void {
-  const { bond, vlan, vlans = [], links = [], mtu } = network;
+  const { bond, vlan, vlans = [], links = [], bonds = [], mtu } = network;
+  const names = [bond, ...bonds, network.bridge, ...extraLinksOf(network).map(({ bridge }) => bridge)].flatMap(
+    (one) => one?.name ?? [],
+  );
+  const twice = names.find((name, at) => names.indexOf(name) !== at);
+  if (twice !== undefined)
+    refuse(path, `has two links named ${twice}; allowed: a name of its own for each bond and bridge`);
   if (bond !== undefined && bond.mode !== '802.3ad' && bond.lacpRate !== undefined)
     refuse([...path, 'bond', 'lacpRate'], `has no effect with ${bond.mode}; allowed: only with 802.3ad`);
   const ids = new Set(vlan === undefined ? [] : [vlan]);
@@ -100,6 +106,7 @@ function checkNetwork(network: MachineNetwork, path: readonly (string | number)[
   for (const [key, list] of [
     ['vlans', vlans],
     ['links', links],
+    ['bonds', bonds],
   ] as const) {
     for (const [at, { address, dhcp, routes = [] }] of list.entries()) {
       const here = [...path, key, at];
@@ -126,7 +133,7 @@ export function checkNodeSubnets(spec: RackFileSpec, refuse: ReportIssue): void 
       const role = entry.role ?? classOf(spec, entry)?.role;
       if (key === 'etcdSubnets' && role !== 'controlplane') return false;
       const network = { ...classOf(spec, entry)?.network, ...entry.network };
-      const others = [...(network.vlans ?? []), ...(network.links ?? [])];
+      const others = extraLinksOf(network);
       const own = [entry.address, ...others.flatMap(({ address }) => address?.split('/')[0] ?? [])];
       if (own.some((address) => subnets.some((subnet) => isInSubnet(address, subnet)))) return false;
       // DHCP addresses are unknown here, and etcd must be configured with exactly one subnet per machine.

@@ -3,6 +3,7 @@ import type { ReportIssue } from './report-issue.ts';
 
 /** Checks that Wake-on-LAN and shared BMCs can identify their machines. */
 export function checkPower({ machines }: RackFileSpec, refuse: ReportIssue): void {
+  const byBmc = Map.groupBy(machines, ({ bmc }) => bmc?.address);
   for (const [index, { power, mac, bmc, uuid }] of machines.entries()) {
     const path = ['machines', index];
     if (power?.wakeOnLan === true && mac === undefined)
@@ -10,7 +11,7 @@ export function checkPower({ machines }: RackFileSpec, refuse: ReportIssue): voi
         [...path, 'power', 'wakeOnLan'],
         'requires a MAC address, but the entry has none; allowed: together with mac',
       );
-    const isShared = bmc !== undefined && machines.some((one, at) => at !== index && one.bmc?.address === bmc.address);
+    const isShared = bmc !== undefined && (byBmc.get(bmc.address)?.length ?? 0) > 1;
     if (!isShared) continue;
     if (bmc.through === 'ipmi')
       refuse(

@@ -1,4 +1,5 @@
 import { isInSubnet } from '../../values/ipv4.ts';
+import { extraLinksOf } from '../keys/machine-network.ts';
 import type { PoolKind } from '../keys/storage.ts';
 import { barePool, poolsOf } from '../pools-of.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
@@ -47,8 +48,7 @@ function checkReplication(file: RackFileSpec, subnet: string, refuse: ReportIssu
   for (const [at, entry] of file.machines.entries()) {
     const of = classOf(file, entry);
     if ((entry.storage ?? of?.storage ?? []).length === 0) continue;
-    const { vlans = [], links = [] } = { ...of?.network, ...entry.network };
-    const isThere = [...vlans, ...links].some(
+    const isThere = extraLinksOf({ ...of?.network, ...entry.network }).some(
       ({ dhcp, address = '' }) => dhcp === true || isInSubnet(address.split('/')[0] ?? '', subnet),
     );
     if (!isThere)

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { type SecretText } from '../../values/secret-text.ts';
 
 /**
  * A machine config patch. In the rack file it has either key. Once loaded, `inline` is its text and `file` is its
@@ -25,4 +26,5 @@ export const layeredPatches = z.strictObject({
   worker: configPatches.optional().describe('Patches for workers.'),
 });
 
-export type ConfigPatchSpec = z.output<typeof configPatch>;
+/** `filled` is the text that is applied, if `inline` is encrypted or has variables. */
+export type ConfigPatchSpec = z.output<typeof configPatch> & { readonly filled?: SecretText };

@@ -19,3 +19,6 @@ interface InstallerChoice {
 /** Whether the installer comes from an Image Factory, because a schematic is set or no plain installer is published. */
 export const isFactoryInstaller = ({ version, installer, schematic }: InstallerChoice): boolean =>
   schematic !== undefined || (installer === undefined && !isPlainInstallerPublished(version));
+
+/** Returns `talos.factory` as it appears in image references: without the scheme that it may have for downloads. */
+export const factoryHost = (factory: string): string => factory.replace(/^https?:\/\//, '').replace(/\/+$/, '');

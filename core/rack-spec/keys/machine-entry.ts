@@ -2,10 +2,12 @@ import { z } from 'zod';
 import { machineBoot } from './boot.ts';
 import { configPatches } from './config-patch.ts';
 import { diskSelector } from './disk-selector.ts';
+import { encryption } from './encryption.ts';
 import { machineNetwork } from './machine-network.ts';
 import { bmcSettings, powerSwitch } from './power.ts';
-import { addressRange, dnsLabel, fingerprint, ipv4, mac, uuid } from './scalars.ts';
+import { addressRange, dnsLabel, dnsName, fingerprint, ipv4, ipv6Prefix, mac, uuid } from './scalars.ts';
 import { machineStorage } from './storage.ts';
+import { machineImage } from './talos-settings.ts';
 
 const role = z.enum(['controlplane', 'worker']);
 
@@ -28,6 +30,13 @@ const shared = {
       'Storage pools, created by `rackwright storage apply`. An install never writes to their disks. Bare selectors form the thin pool `data`.',
     ),
   network: machineNetwork.optional().describe('Bond, VLANs, MTU, additional links and DHCP.'),
+  domain: dnsName.optional().describe('Domain of the hostname. Overrides network.domain.'),
+  talos: machineImage.optional().describe("Installer image that replaces the rack's, such as one with GPU drivers."),
+  architecture: z
+    .enum(['amd64', 'arm64'])
+    .optional()
+    .describe('CPU architecture. The rack must have a boot image for it.'),
+  encryption: encryption.optional().describe('Encrypt the STATE and EPHEMERAL partitions at the install.'),
   failureDomain: failureDomain.optional().describe('Failure domain of the machine.'),
   boot: machineBoot.optional().describe('Boot settings that override those of the rack.'),
   maintenanceConfig: configPatches.optional().describe('Documents added to boot.maintenanceConfig.'),
@@ -83,6 +92,7 @@ export const machineEntry = z
         'Fingerprint of its maintenance-mode certificate, from its console. The config is not sent to any other certificate.',
       ),
     address: ipv4.describe('Address of the machine after the install.'),
+    address6: ipv6Prefix.optional().describe('IPv6 address with its prefix length, on the same link.'),
     bmc: bmcSettings.optional().describe('BMC used for power control.'),
     unit: z
       .int()

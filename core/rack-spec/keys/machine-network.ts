@@ -47,6 +47,14 @@ const bond = z.strictObject({
   miimonMs: z.int().min(0).max(60_000).default(100).describe('Link monitoring interval in milliseconds.'),
 });
 
+const bridge = z
+  .strictObject({
+    name: linkName.describe('Name of the bridge, such as br0.'),
+    stp: z.boolean().optional().describe('Run the spanning tree protocol.'),
+  })
+  .optional()
+  .describe('Put the link into a bridge, which then carries its address.');
+
 const vlanId = z.int().min(1).max(4094);
 
 const vlan = z.strictObject({
@@ -55,6 +63,7 @@ const vlan = z.strictObject({
   dhcp: dhcp.describe('Use DHCP on this interface.'),
   mtu,
   routes,
+  bridge,
 });
 
 const extraLink = linkSelector.safeExtend({
@@ -62,6 +71,16 @@ const extraLink = linkSelector.safeExtend({
   dhcp: dhcp.describe('Use DHCP on this interface.'),
   mtu,
   routes,
+  bridge,
+});
+
+const extraBond = bond.extend({
+  name: linkName.describe('Name of the bond on the machine, such as bond1.'),
+  address: interfaceAddress.optional().describe('Address with prefix length, such as 10.40.0.11/24.'),
+  dhcp: dhcp.describe('Use DHCP on this interface.'),
+  mtu,
+  routes,
+  bridge,
 });
 
 /** How a machine gets its address, and which other networks it joins. */
@@ -76,8 +95,19 @@ export const machineNetwork = z.strictObject({
     .describe('Put the machine address on this VLAN of the port or bond instead of the untagged link.'),
   vlans: z.array(vlan).optional().describe('Additional VLANs on the port or bond.'),
   links: z.array(extraLink).optional().describe('Additional ports. Each selector must match exactly one.'),
+  bonds: z.array(extraBond).optional().describe('Additional bonds.'),
+  bridge,
 });
 
 export type MachineNetwork = z.output<typeof machineNetwork>;
 export type LinkSelector = z.output<typeof linkSelector>;
 export type BondSpec = z.output<typeof bond>;
+
+type ExtraLink = Pick<z.output<typeof vlan>, 'address' | 'dhcp' | 'routes' | 'bridge'> & {
+  readonly key: 'vlans' | 'links' | 'bonds';
+  readonly at: number;
+};
+
+/** Lists the VLANs, ports and bonds besides the link with the machine address, each with its key and index. */
+export const extraLinksOf = (network: MachineNetwork = {}): ExtraLink[] =>
+  (['vlans', 'links', 'bonds'] as const).flatMap((key) => (network[key] ?? []).map((one, at) => ({ ...one, key, at })));

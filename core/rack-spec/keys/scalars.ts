@@ -18,6 +18,20 @@ export const interfaceAddress = z.string().refine((text) => parseIpv4Subnet(text
   error: 'must be an IPv4 address with its prefix length, such as 10.30.0.11/24',
 });
 
+export const ipv6 = z.ipv6({ error: 'must be an IPv6 address such as 2001:db8::1' });
+
+export const ipv6Prefix = z.cidrv6({ error: 'must be an IPv6 address with a prefix length, such as 2001:db8::11/64' });
+
+export const ipAddress = z.string().refine((text) => parseIpv4(text) !== undefined || ipv6.safeParse(text).success, {
+  error: 'must be an IP address such as 10.0.0.1 or 2001:db8::53',
+});
+
+export const dnsName = z
+  .string()
+  .regex(/^(?=.{1,189}$)[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*$/, {
+    error: 'must be a DNS name in lower case, such as lab.example.com',
+  });
+
 /** An inclusive range from the first to the last address. */
 export const addressRange = z.string().refine((text) => parseAddressRange(text) !== undefined, {
   error: 'must be an ascending range of IPv4 addresses such as 10.0.0.50-10.0.0.69',

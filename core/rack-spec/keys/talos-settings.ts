@@ -34,6 +34,25 @@ const schematic = z.strictObject({
     .optional(),
 });
 
+const schematicOrId = z.union([
+  z
+    .string()
+    .regex(/^[0-9a-f]{64}$/, { error: 'must be a schematic id (64 hexadecimal digits) or an inline schematic' }),
+  schematic,
+]);
+
+/** The installer image of a machine or class. Its version and factory are the rack's. */
+export const machineImage = z
+  .strictObject({
+    schematic: schematicOrId.optional().describe("Image Factory schematic, inline or by id. It replaces the rack's."),
+    installer: z.string().min(1).optional().describe('Installer image without a tag.'),
+    secureBoot: z.boolean().optional().describe('Use the Secure Boot variant of the installer. Requires a schematic.'),
+  })
+  .refine((one) => one.installer === undefined || one.schematic === undefined, {
+    error: 'has both installer and schematic; allowed: one of the two, because a schematic determines the installer',
+    path: ['installer'],
+  });
+
 export const talosSettings = z
   .strictObject({
     version: z
@@ -52,24 +71,17 @@ export const talosSettings = z
       .min(1)
       .optional()
       .describe('Host of the Image Factory or of a registry that mirrors it. Defaults to factory.talos.dev.'),
-    schematic: z
-      .union([
-        z
-          .string()
-          .regex(/^[0-9a-f]{64}$/, { error: 'must be a schematic id (64 hexadecimal digits) or an inline schematic' }),
-        schematic,
-      ])
+    schematic: schematicOrId
       .optional()
       .describe('Image Factory schematic, inline or by id. It determines the installer image.'),
     secureBoot: z.boolean().optional().describe('Use the Secure Boot variant of the installer. Requires a schematic.'),
+    dropExtensions: texts.describe(
+      'Extensions that machines run and that an upgrade may remove, such as siderolabs/iscsi-tools.',
+    ),
   })
   .refine(({ installer, schematic: built }) => installer === undefined || built === undefined, {
     error: 'has both installer and schematic; allowed: one of the two, because a schematic determines the installer',
     path: ['installer'],
-  })
-  .refine((talos) => talos.factory === undefined || isFactoryInstaller(talos), {
-    error: 'has no effect without a schematic; allowed: both, or neither',
-    path: ['factory'],
   })
   .refine((talos) => !talos.secureBoot || isFactoryInstaller(talos), {
     error: 'requires a schematic: only an Image Factory has Secure Boot installers',

@@ -2,6 +2,7 @@ import pLimit from 'p-limit';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Rack } from '../../../core/machines/rack.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { allTalosOf } from '../../../core/rack-spec/talos-of.ts';
 import { parseIpv4 } from '../../../core/values/ipv4.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { resolveMachine } from '../../../rack/machines/matching/resolve-machines.ts';
@@ -80,32 +81,43 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
 async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<RackProbes> {
   const { network, registries } = spec;
   const reference = installerImage(spec);
+  const references = [...new Set([reference, ...allTalosOf(spec).slice(1).map(installerImage)])];
   const name = firstHostOf(reference, registries);
   const holderOf = (address: string, expected: readonly MacAddress[], more: Pick<HolderProbe, 'memory'> = {}) =>
     findAddressHolder(address, { ...ports, ...more, interfaceName: network.interface, expected }, signal);
   // A machine that is unreachable or back in maintenance mode may have held the VIP until a moment ago.
   const members = [...rack.machines.values()].filter(({ talos }) => talos?.mode === 'configured');
-  const [vip, gateway, ownClock, answer, nodeAgent, dns] = await Promise.all([
-    holderOf(
-      network.vip,
-      members.flatMap(({ macs }) => macs),
-    ),
+  const [vip, gateway, ownClock, images, nodeAgent, dns] = await Promise.all([
+    network.vip === undefined
+      ? undefined
+      : holderOf(
+          network.vip,
+          members.flatMap(({ macs }) => macs),
+        ),
     network.gateway === undefined ? undefined : holderOf(network.gateway, [], { memory: shortStaleArpTime }),
     probeLocalClock(spec, ports, signal),
-    probeImage(reference, registries, ports.askHttp, signal),
+    Promise.all(
+      references.map(async (one) => ({
+        reference: one,
+        answer: await probeImage(one, registries, ports.askHttp, signal),
+      })),
+    ),
     spec.nodeAgent === undefined ? undefined : probeImage(spec.nodeAgent, registries, ports.askHttp, signal),
     // A registry that is given by IP address needs no DNS server.
     Promise.all(
-      (parseIpv4(name) === undefined ? network.nameservers : []).map(
+      (parseIpv4(name) === undefined ? network.nameservers.filter((one) => parseIpv4(one) !== undefined) : []).map(
         async (server) => [server, await probeDns(server, name, ports, signal)] as const,
       ),
     ),
   ]);
+  // The check reports the worst answer.
+  const withAnswer = (kind: string) => images.find(({ answer }) => answer.kind === kind);
+  const image = withAnswer('missing') ?? withAnswer('unasked') ?? images[0];
   return {
-    vip,
+    ...(vip === undefined ? {} : { vip }),
     ownClock,
     ...(gateway === undefined ? {} : { gateway }),
-    image: { reference, answer },
+    ...(image === undefined ? {} : { image }),
     ...(nodeAgent === undefined ? {} : { nodeAgent }),
     dns: { name, answers: new Map(dns) },
   };

@@ -54,7 +54,7 @@ describe('platform section of a rack file', () => {
     ['full', { ...full, ...here, cluster: { podSubnet: '10.244.0.0/20' } }],
   ])('adds the kernel modules, sysctls and files that %s needs', async (_, keys) => {
     const { spec } = await load(keys);
-    expect(checkPatches(spec, spec.machines[0]!)).toEqual([]);
+    expect(checkPatches(spec, spec.machines[0]!).refused).toEqual([]);
     expect(kernelModules(spec, spec.machines[0]!)).toContain('drbd');
     for (const word of ['gc_thresh3', 'netdev_max_backlog', 'device_ownership'])
       expect(JSON.stringify(spec.patches)).toContain(word);

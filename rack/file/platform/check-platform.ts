@@ -20,6 +20,7 @@ export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
     ...(isCozystack(spec) ? cozystackProblems(spec) : sourceProblems(spec, components)),
     ...mirrorProblems(spec, components),
     ...subnetProblems(spec),
+    ...dualStackProblems(spec, components),
     ...schedulingProblems(spec, components),
   ];
 }
@@ -54,6 +55,14 @@ function subnetProblems(spec: RackSpec): PlatformProblem[] {
       ? [...problems, { path: pods.path, message: narrow }]
       : problems;
   });
+}
+
+function dualStackProblems(spec: RackSpec, components: readonly Component[]): PlatformProblem[] {
+  const hasKubeOvn = isCozystack(spec) || components.some(({ id }) => id === 'kube-ovn');
+  if (spec.cluster.podSubnet6 === undefined || !hasKubeOvn) return [];
+  return [
+    { path: ['cluster', 'podSubnet6'], message: 'is not supported with Kube-OVN, which is set up for IPv4 only' },
+  ];
 }
 
 function mirrorProblems({ platform }: RackSpec, components: readonly Component[]): PlatformProblem[] {

@@ -1,14 +1,14 @@
 import { resolve } from 'node:path';
-import { parse } from 'yaml';
-import type { Files } from '../../../core/ports.ts';
 import { pinnedDigests } from '../../../core/rack-spec/keys/platform.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { readYaml } from '../../../talos/index.ts';
+import { readSourceText, type SourceFiles } from '../read-source-text.ts';
 
 /** Loads the files named in `platform.values` and `platform.pins` into the spec, and returns any problems with them. */
 export async function loadPlatformValues(
   spec: RackSpec,
   directory: string,
-  files: Pick<Files, 'readText'>,
+  files: SourceFiles,
 ): Promise<{ spec: RackSpec; problems: readonly { path: readonly string[]; message: string }[] }> {
   const { platform } = spec;
   if (platform === undefined) return { spec, problems: [] };
@@ -31,18 +31,13 @@ export async function loadPlatformValues(
 }
 
 /** Reads a values file. Returns its values, or a message if it is missing or invalid. */
-async function readValues(
-  path: string,
-  name: string,
-  files: Pick<Files, 'readText'>,
-): Promise<Record<string, unknown> | string> {
-  const text = await files.readText(path);
+async function readValues(path: string, name: string, files: SourceFiles): Promise<Record<string, unknown> | string> {
+  const text = await readSourceText(path, name, files);
   if (text === undefined) return `file ${name} not found (paths are relative to the rack file)`;
-  try {
-    const values: unknown = parse(text) ?? {};
-    if (typeof values === 'object' && !Array.isArray(values)) return values as Record<string, unknown>;
-    return `${name} is not a YAML mapping; allowed: Helm values, as in the chart's values.yaml`;
-  } catch (thrown) {
-    return `${name} is not valid YAML: ${(thrown as Error).message.split('\n')[0]}`;
-  }
+  const { documents, problem } = readYaml(text, 'core');
+  if (problem !== undefined) return `${name} ${problem.message} (line ${problem.line})`;
+  const values: unknown = documents[0]?.toJS() ?? {};
+  if (documents.length <= 1 && typeof values === 'object' && !Array.isArray(values))
+    return values as Record<string, unknown>;
+  return `${name} is not a YAML mapping; allowed: Helm values, as in the chart's values.yaml`;
 }

@@ -27,7 +27,7 @@ describe('withPlatformPatches', () => {
     async (version) => {
       const spec = await load(version);
       const machine = spec.machines[0]!;
-      expect(checkPatches(spec, machine)).toEqual([]);
+      expect(checkPatches(spec, machine).refused).toEqual([]);
       expect(kernelModules(spec, machine)).toEqual(['drbd', 'drbd_transport_tcp', 'dm-thin-pool']);
     },
   );

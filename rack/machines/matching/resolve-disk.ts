@@ -27,7 +27,7 @@ export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): Dis
   const [disk] = matching;
   if (disk === undefined) return { kind: 'none', disks: candidates };
   if (matching.length > 1) return { kind: 'several', disks: matching };
-  const id = idOf(disk, disks);
+  const id = selector.slot === undefined ? idOf(disk, disks) : systemIdOf(disk, disks);
   return id === undefined ? { kind: 'nameless', disk } : { kind: 'one', disk, id };
 }
 
@@ -47,6 +47,13 @@ export function uniqueDiskKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'w
 export function idOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
   const key = uniqueDiskKey(disk, disks);
   return key === undefined ? undefined : (`${key} ${String(disk[key])}` as DiskId);
+}
+
+/** Like `idOf`, for a system disk. One that has neither a serial nor a WWID is identified by its slot and size. */
+export function systemIdOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
+  const { serial, wwid, slot, sizeBytes } = disk;
+  if (serial !== undefined || wwid !== undefined || slot === undefined) return idOf(disk, disks);
+  return `slot ${slot} with ${sizeBytes} bytes` as DiskId;
 }
 
 function matchesDisk(selector: DiskMatch, disk: Disk): boolean {

@@ -1,6 +1,6 @@
 import { defineFault } from '../../../core/fault.ts';
 import type { Link, TalosObservation } from '../../../core/machines/machine.ts';
-import type { LinkSelector, MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { BondSpec, LinkSelector, MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../../core/values/plural.ts';
 
 const noLink = defineFault<{ name: string; address: string }>('installer/no-link', {
@@ -31,6 +31,7 @@ export interface ResolvedLinks {
   readonly members?: readonly string[];
   /** Its additional links, in rack file order. */
   readonly ports?: readonly string[];
+  readonly bondMembers?: readonly (readonly string[])[];
 }
 
 /**
@@ -38,7 +39,7 @@ export interface ResolvedLinks {
  * selector matches no link, too many, or one that is already used.
  */
 export function resolveLinks(entry: MachineSpec, observation: TalosObservation): ResolvedLinks {
-  const { bond, links: additional = [] } = entry.network ?? {};
+  const { bond, links: additional = [], bonds = [] } = entry.network ?? {};
   const physical = observation.links.filter(({ isPhysical }) => isPhysical);
   const refuse = (where: string, why: string) =>
     linkAmbiguous({ name: entry.name, where, why, links: physical.map(renderLink) });
@@ -50,17 +51,21 @@ export function resolveLinks(entry: MachineSpec, observation: TalosObservation):
     return link.name;
   };
 
-  const members = bond?.members.flatMap((selector, at) => {
-    const where = `network.bond.members[${at}]`;
-    const fitting = physical.filter((link) => matchesSelector(selector, link));
-    if (fitting.length === 0) throw refuse(where, 'matches no link');
-    if (selector.mac !== undefined && fitting.length > 1) throw refuse(where, `matches ${fitting.length} links`);
-    // A port may match several selectors, for example by MAC address and by driver.
-    return fitting.filter(({ name }) => !taken.has(name)).map((link) => take(where, link));
-  });
-  if (bond?.count !== undefined && members?.length !== bond.count) {
-    throw refuse('network.bond', `requires ${plural(bond.count, 'port')}, but matches ${members?.length ?? 0}`);
-  }
+  const membersOf = ({ members: selectors, count }: BondSpec, key: string) => {
+    const members = selectors.flatMap((selector, at) => {
+      const where = `${key}.members[${at}]`;
+      const fitting = physical.filter((link) => matchesSelector(selector, link));
+      if (fitting.length === 0) throw refuse(where, 'matches no link');
+      if (selector.mac !== undefined && fitting.length > 1) throw refuse(where, `matches ${fitting.length} links`);
+      // A port may match several selectors, for example by MAC address and by driver.
+      return fitting.filter(({ name }) => !taken.has(name)).map((link) => take(where, link));
+    });
+    if (count !== undefined && members.length !== count)
+      throw refuse(key, `requires ${plural(count, 'port')}, but matches ${members.length}`);
+    if (members.length === 0) throw refuse(key, 'matches only links that are already used');
+    return members;
+  };
+  const members = bond && membersOf(bond, 'network.bond');
   const link = bond === undefined ? resolvePrimaryLink(entry, observation) : bond.name;
   const [carrier] = bond === undefined ? physical.filter(({ name }) => name === link) : [];
   if (carrier !== undefined) take('the link with the machine address', carrier);
@@ -71,7 +76,13 @@ export function resolveLinks(entry: MachineSpec, observation: TalosObservation):
     if (more.length > 0) throw refuse(where, `matches ${more.length + 1} links; allowed: exactly one`);
     return take(where, port);
   });
-  return { link, ...(members === undefined ? {} : { members }), ...(ports.length === 0 ? {} : { ports }) };
+  const bondMembers = bonds.map((one, at) => membersOf(one, `network.bonds[${at}]`));
+  return {
+    link,
+    ...(bonds.length === 0 ? {} : { bondMembers }),
+    ...(members === undefined ? {} : { members }),
+    ...(ports.length === 0 ? {} : { ports }),
+  };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { identityMacs, type Machine } from '../../../core/machines/machine.ts';
 import type { Rack } from '../../../core/machines/rack.ts';
 import { parseAddressRange } from '../../../core/rack-spec/keys/scalars.ts';
+import { subnetsOf } from '../../../core/rack-spec/rack-network.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { resolveMachineClass } from '../../../core/rack-spec/resolve-classes.ts';
 import { parseIpv4, renderIpv4 } from '../../../core/values/ipv4.ts';
@@ -93,7 +94,11 @@ function entriesOf(
   spec: RackSpec,
 ): MachineSpec[] | undefined {
   const names = new Set(machines.map((machine) => machine.name));
-  const taken = new Set([spec.network.vip, spec.network.gateway, ...machines.map(({ address }) => address)]);
+  const taken = new Set([
+    spec.network.vip,
+    ...subnetsOf(spec).map(({ gateway }) => gateway),
+    ...machines.map(({ address }) => address),
+  ]);
   const entries: MachineSpec[] = [];
   const identified = matching
     .map(({ talos, macs, address }) => ({

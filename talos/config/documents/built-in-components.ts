@@ -1,20 +1,18 @@
 import { isMap, isSeq } from 'yaml';
-import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { nodeAt, textOf } from '../../document/config-document.ts';
-import { parseDocuments } from '../../document/parse-documents.ts';
-import { placeholderRequest } from '../placeholder-request.ts';
-import { renderMachineConfig } from '../render-machine-config.ts';
+import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { type ConfigDocument, nodeAt, textOf } from '../../document/config-document.ts';
 
 /** What Talos itself provides that a platform may also provide. */
 export interface BuiltInComponents {
   readonly hasPodNetwork: boolean;
   readonly hasProxy: boolean;
+  /** A patch configures kube-proxy or a CNI manifest, which suggests that it expects kube-proxy to run. */
+  readonly expectsProxy: boolean;
   readonly files: readonly { readonly path: string; readonly content: string }[];
 }
 
-/** Reads the built-in components from a machine's patched config. Throws `talos/patch-refused`. */
-export function builtInComponents(spec: RackSpec, machine: MachineSpec): BuiltInComponents {
-  const { documents } = parseDocuments(renderMachineConfig(placeholderRequest(spec, machine)));
+/** Reads the built-in components from a machine's patched config. */
+export function builtInComponentsOf(documents: readonly ConfigDocument[], machine: MachineSpec): BuiltInComponents {
   const at = (kind: string, ...path: string[]) => {
     const root = documents.find((one) => one.kind === kind)?.root;
     return root === undefined ? undefined : nodeAt(root, ...path);
@@ -32,6 +30,9 @@ export function builtInComponents(spec: RackSpec, machine: MachineSpec): BuiltIn
       (isOld
         ? textOf(at('', 'cluster', 'proxy', 'disabled')) !== 'true'
         : has('KubeProxyConfig') && textOf(at('KubeProxyConfig', 'enabled')) !== 'false'),
+    expectsProxy:
+      textOf(at('', 'cluster', 'network', 'cni', 'name')) === 'custom' ||
+      ['mode', 'extraArgs'].some((key) => at('', 'cluster', 'proxy', key) ?? at('KubeProxyConfig', key)),
     files: (isSeq(files) ? files.items : []).flatMap((one) =>
       isMap(one) ? { path: textOf(nodeAt(one, 'path')), content: textOf(nodeAt(one, 'content')) } : [],
     ),

@@ -1,4 +1,5 @@
-import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { apiEndpoint, subnetOf } from '../../../core/rack-spec/rack-network.ts';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { encodePair, encodePem } from '../../keys/certificates/pem-base64.ts';
 import type { TalosSecrets } from '../../keys/secrets/talos-secrets.ts';
@@ -13,13 +14,12 @@ import { kubernetesImages } from './kubernetes-images.ts';
 export const clusterConfig = (spec: RackSpec, secrets: TalosSecrets) => ({
   id: secrets.clusterId,
   secret: secrets.clusterSecret,
-  controlPlane: { endpoint: clusterEndpoint(spec) },
+  controlPlane: { endpoint: apiEndpoint(spec) },
   clusterName: spec.name,
   network: {
     cni: { name: spec.cluster.cni },
     dnsDomain: spec.cluster.dnsDomain,
-    podSubnets: [spec.cluster.podSubnet],
-    serviceSubnets: [spec.cluster.serviceSubnet],
+    ...clusterSubnets(spec),
   },
   token: secrets.bootstrapToken,
   ca: { crt: encodePem(secrets.kubernetesCa.crt), key: '' },
@@ -47,8 +47,7 @@ export function controlPlaneClusterConfig(contract: TalosContract, request: Mach
       auditPolicy,
     },
     controllerManager: { image: images.controllerManager },
-    // An externally installed CNI also replaces kube-proxy.
-    proxy: cluster.cni === 'none' ? { disabled: true } : { image: images.proxy },
+    proxy: runsKubeProxy(spec) ? { image: images.proxy } : { disabled: true },
     scheduler: { image: images.scheduler },
     etcd: etcdConfig(request),
     allowSchedulingOnControlPlanes: cluster.scheduleOnControlPlanes,
@@ -60,22 +59,28 @@ export const etcdConfig = ({ spec, machine, secrets }: MachineConfigRequest) => 
   subnet: etcdSubnet(spec, machine),
 });
 
-export const clusterEndpoint = ({ network }: RackSpec): string => `https://${network.vip}:6443`;
+/** By default, an externally installed CNI is expected to replace kube-proxy. */
+export const runsKubeProxy = ({ cluster }: RackSpec): boolean => cluster.kubeProxy ?? cluster.cni !== 'none';
+
+/** IPv4 comes first, so it is the primary family of a dual-stack cluster. */
+export const clusterSubnets = ({ cluster }: RackSpec) => ({
+  podSubnets: [cluster.podSubnet, cluster.podSubnet6].filter((one) => one !== undefined),
+  serviceSubnets: [cluster.serviceSubnet, cluster.serviceSubnet6].filter((one) => one !== undefined),
+});
 
 /** SANs of the API server certificate. 127.0.0.1 is for KubePrism, each node's load balancer for the API servers. */
 export const apiServerSans = ({ network, machines }: RackSpec): string[] => [
-  network.vip,
+  ...(network.vip === undefined ? [] : [network.vip]),
+  ...(network.endpoint === undefined ? [] : [new URL(network.endpoint).hostname.replaceAll(/[[\]]/g, '')]),
   ...machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
   '127.0.0.1',
 ];
 
-/** The subnets from which kubelets choose their node IP. */
-export const kubeletSubnets = (spec: RackSpec): string[] => withoutVip(spec, spec.cluster.kubeletSubnets);
-
-/** Excludes the VIP, which moves between machines. */
-const withoutVip = ({ network }: RackSpec, subnets: readonly string[] = [network.subnet]): string[] => [
-  ...subnets,
-  `!${network.vip}/32`,
+/** The subnets from which a kubelet chooses its node IPs. The VIP is excluded, because it moves between machines. */
+export const kubeletSubnets = (spec: RackSpec, { address, address6 }: MachineSpec): string[] => [
+  ...(spec.cluster.kubeletSubnets ?? [subnetOf(spec, address).subnet]),
+  ...(address6 === undefined || spec.cluster.podSubnet6 === undefined ? [] : [address6.replace(/\d+$/, '128')]),
+  ...(spec.network.vip === undefined ? [] : [`!${spec.network.vip}/32`]),
 ];
 
 /** Exactly one of the two secrets is set. */

@@ -1,10 +1,11 @@
+import { apiEndpoint } from '../../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import type { CertificateAndKey } from '../../keys/certificates/certificate.ts';
 import type { TalosSecrets } from '../../keys/secrets/talos-secrets.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
-import { apiServerSans, clusterEndpoint, kubeletSubnets } from './cluster-config.ts';
+import { apiServerSans, clusterSubnets, kubeletSubnets, runsKubeProxy } from './cluster-config.ts';
 import {
   auditPolicy,
   authentication,
@@ -21,9 +22,9 @@ export function kubernetesDocuments(contract: TalosContract, request: MachineCon
   const { cluster, kubernetes, name } = spec;
   const isControlPlane = machine.role === 'controlplane';
   return [
-    configDocument(contract, 'KubeClusterConfig', { clusterName: name, endpoint: clusterEndpoint(spec) }),
+    configDocument(contract, 'KubeClusterConfig', { clusterName: name, endpoint: apiEndpoint(spec) }),
     configDocument(contract, 'KubeNodeConfig', {
-      nodeIP: { validSubnets: kubeletSubnets(spec) },
+      nodeIP: { validSubnets: kubeletSubnets(spec, machine) },
       ...nodeLabelsAndTaints(request),
     }),
     configDocument(contract, 'KubeletConfig', {
@@ -33,8 +34,7 @@ export function kubernetesDocuments(contract: TalosContract, request: MachineCon
     }),
     configDocument(contract, 'KubeNetworkConfig', {
       dnsDomain: cluster.dnsDomain,
-      podSubnets: [cluster.podSubnet],
-      serviceSubnets: [cluster.serviceSubnet],
+      ...clusterSubnets(spec),
     }),
     configDocument(
       contract,
@@ -76,14 +76,13 @@ function controlPlaneDocuments(contract: TalosContract, spec: RackSpec, secrets:
     configDocument(contract, 'KubeAuthorizerConfig', { name: 'rbac', type: 'RBAC' }),
     configDocument(contract, 'KubeEtcdEncryptionConfig', { config: encryptionAtRest(secrets) }),
     configDocument(contract, 'KubeServiceAccountConfig', {
-      issuer: { privateKey: secrets.serviceAccountKey, issuerURL: clusterEndpoint(spec) },
+      issuer: { privateKey: secrets.serviceAccountKey, issuerURL: apiEndpoint(spec) },
     }),
     configDocument(contract, 'KubeAPIServerConfig', { image: images.apiServer, certExtraSANs: apiServerSans(spec) }),
     configDocument(contract, 'KubeControllerManagerConfig', { image: images.controllerManager }),
     configDocument(contract, 'KubeSchedulerConfig', { image: images.scheduler, config: {} }),
-    // An externally installed CNI also replaces kube-proxy.
     configDocument(contract, 'KubeProxyConfig', {
-      ...(hasPodNetwork ? {} : { enabled: false }),
+      ...(runsKubeProxy(spec) ? {} : { enabled: false }),
       image: images.proxy,
       config: {},
     }),

@@ -10,6 +10,9 @@ export const legacyInterfaces = (links: readonly PlannedLink[]) =>
         interface: link.name,
         ...addressing(link),
         ...(link.bond === undefined ? {} : { bond: bondSection(link.bond) }),
+        ...(link.bridge === undefined
+          ? {}
+          : { bridge: { interfaces: [link.bridge.port], stp: { enabled: link.bridge.stp } } }),
         ...(vlans.length === 0 ? {} : { vlans: vlans.map((one) => ({ vlanId: one.vlan?.id, ...addressing(one) })) }),
       };
     });
@@ -21,7 +24,12 @@ function addressing({ mtu, dhcp, addresses, routes, vip }: PlannedLink) {
     ...(addresses.length === 0 ? {} : { addresses: [...addresses] }),
     ...(routes.length === 0
       ? {}
-      : { routes: routes.map(({ to, via }) => ({ network: to ?? '0.0.0.0/0', gateway: via })) }),
+      : {
+          routes: routes.map(({ to, via }) => ({
+            network: to ?? (via?.includes(':') ? '::/0' : '0.0.0.0/0'),
+            ...(via === undefined ? {} : { gateway: via }),
+          })),
+        }),
     ...(vip === undefined ? {} : { vip: { ip: vip } }),
   };
 }

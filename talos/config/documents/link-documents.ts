@@ -5,7 +5,7 @@ import type { PlannedLink } from './plan-links.ts';
 
 /** Renders a link as documents, for Talos 1.12 and later. */
 export function linkDocuments(contract: TalosContract, link: PlannedLink): PlainDocument[] {
-  const { name, mtu, addresses, routes, dhcp, bond, vlan } = link;
+  const { name, mtu, addresses, routes, dhcp, bond, vlan, bridge } = link;
   const common = {
     name,
     up: true,
@@ -14,7 +14,12 @@ export function linkDocuments(contract: TalosContract, link: PlannedLink): Plain
     // A route without a destination is the default route.
     ...(routes.length === 0
       ? {}
-      : { routes: routes.map(({ to, via }) => ({ ...(to === undefined ? {} : { destination: to }), gateway: via })) }),
+      : {
+          routes: routes.map(({ to, via }) => ({
+            ...(to === undefined ? {} : { destination: to }),
+            ...(via === undefined ? {} : { gateway: via }),
+          })),
+        }),
   };
   return [
     // A physical link without its own document would default to DHCP.
@@ -22,7 +27,9 @@ export function linkDocuments(contract: TalosContract, link: PlannedLink): Plain
       ? configDocument(contract, 'BondConfig', { ...common, links: [...bond.ports], ...bondSettings(bond) })
       : vlan !== undefined
         ? configDocument(contract, 'VLANConfig', { ...common, vlanID: vlan.id, parent: vlan.parent })
-        : configDocument(contract, 'LinkConfig', common),
+        : bridge !== undefined
+          ? configDocument(contract, 'BridgeConfig', { ...common, links: [bridge.port], stp: { enabled: bridge.stp } })
+          : configDocument(contract, 'LinkConfig', common),
     // The hostname comes from the rack file, never from the DHCP server.
     ...(dhcp ? [configDocument(contract, 'DHCPv4Config', { name, ignoreHostname: true })] : []),
   ];

@@ -1,10 +1,12 @@
-import { installDiskSelector } from '../../document/install-disk-selector.ts';
+import { talosOf } from '../../../core/rack-spec/talos-of.ts';
+import { installDiskPath, installDiskSelector } from '../../document/install-disk-selector.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import type { PlainDocument } from '../../document-builder/config-document.ts';
 import { encodePem } from '../../keys/certificates/pem-base64.ts';
 import { installerImage } from '../installer-image.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 import { clusterConfig, controlPlaneClusterConfig, etcdConfig, kubeletSubnets } from './cluster-config.ts';
+import { diskEncryption } from './disk-encryption.ts';
 import { excludeFromLoadBalancers, kubePrismPort } from './kubernetes-defaults.ts';
 import { kubernetesImages } from './kubernetes-images.ts';
 import { networkSections } from './network-documents.ts';
@@ -21,6 +23,7 @@ export function mainDocument(contract: TalosContract, request: MachineConfigRequ
     // A worker gets its certificate from a control plane and must not hold the CA key.
     ca: { crt: encodePem(secrets.osCa.crt), key: isControlPlane ? encodePem(secrets.osCa.key) : '' },
     certSANs: [machine.address],
+    ...diskEncryption(machine),
   };
   const head = { version: 'v1alpha1', debug: false, persist: true };
   if (isContractAtLeast(contract, 'v1.14')) {
@@ -40,6 +43,7 @@ export function mainDocument(contract: TalosContract, request: MachineConfigRequ
 /** The `machine` sections that became separate documents in Talos 1.14. */
 function machineSections(contract: TalosContract, request: MachineConfigRequest) {
   const { spec, machine, installDisk } = request;
+  const diskPath = installDiskPath(installDisk);
   const hasDocuments = isContractAtLeast(contract, 'v1.12');
   const isDedicated = machine.role === 'controlplane' && !spec.cluster.scheduleOnControlPlanes;
   const labels = { ...(isDedicated ? excludeFromLoadBalancers : {}), ...failureDomainLabels(machine) };
@@ -48,12 +52,14 @@ function machineSections(contract: TalosContract, request: MachineConfigRequest)
       image: kubernetesImages(spec.kubernetes.version).kubelet,
       defaultRuntimeSeccompProfileEnabled: true,
       disableManifestsDirectory: true,
-      nodeIP: { validSubnets: kubeletSubnets(spec) },
+      nodeIP: { validSubnets: kubeletSubnets(spec, machine) },
     },
     ...(hasDocuments ? {} : { ...networkSections(request), ...mirrorSections(spec) }),
     install: {
-      diskSelector: installDiskSelector(installDisk, machine.name),
-      image: installerImage(spec),
+      ...(diskPath === undefined
+        ? { diskSelector: installDiskSelector(installDisk, machine.name) }
+        : { disk: diskPath }),
+      image: installerImage(talosOf(spec, machine)),
       wipe: false,
       ...(hasDocuments ? { grubUseUKICmdline: true } : {}),
     },

@@ -1,4 +1,4 @@
-import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
@@ -14,7 +14,7 @@ export function networkDocuments(contract: TalosContract, request: MachineConfig
   const links = planLinks(request);
   return [
     // `auto` must be off when a hostname is set; the Talos default would conflict with it.
-    configDocument(contract, 'HostnameConfig', { auto: 'off', hostname: machine.name }),
+    configDocument(contract, 'HostnameConfig', { auto: 'off', hostname: hostnameOf(spec, machine) }),
     ...links.flatMap((link) => linkDocuments(contract, link)),
     ...resolver(contract, spec.network.nameservers),
     configDocument(contract, 'TimeSyncConfig', timeSync(spec)),
@@ -32,13 +32,16 @@ export function networkSections(request: MachineConfigRequest) {
   const { nameservers, timeServers } = spec.network;
   return {
     network: {
-      hostname: machine.name,
+      hostname: hostnameOf(spec, machine),
       interfaces: legacyInterfaces(planLinks(request)),
       ...(nameservers.length === 0 ? {} : { nameservers }),
     },
     time: timeServers.length === 0 ? { bootTimeout: timeSyncBootTimeout } : { servers: timeServers },
   };
 }
+
+const hostnameOf = ({ network }: RackSpec, { name, domain = network.domain }: MachineSpec): string =>
+  domain === undefined ? name : `${name}.${domain}`;
 
 function resolver(contract: TalosContract, addresses: readonly string[]): PlainDocument[] {
   const nameservers = addresses.map((address) => ({ address }));

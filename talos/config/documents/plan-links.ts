@@ -1,35 +1,37 @@
-import type { BondSpec, MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { parseIpv4Subnet } from '../../../core/values/ipv4.ts';
+import { subnetOf } from '../../../core/rack-spec/rack-network.ts';
+import type { BondSpec, MachineNetwork, MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { isInSubnet, parseIpv4Subnet } from '../../../core/values/ipv4.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 
 /** A link that the machine config will set up. */
 export interface PlannedLink {
-  readonly kind: 'physical' | 'bond' | 'vlan';
+  readonly kind: 'physical' | 'bond' | 'vlan' | 'bridge';
   readonly name: string;
   readonly mtu?: number | undefined;
   readonly dhcp: boolean;
   /** In CIDR notation. */
   readonly addresses: readonly string[];
-  /** A route without `to` is the default route. */
-  readonly routes: readonly { readonly to?: string; readonly via: string }[];
+  /** A route without `to` is the default route, and one without `via` is on-link. */
+  readonly routes: readonly { readonly to?: string; readonly via?: string }[];
   /** The VIP that the link can hold. */
   readonly vip?: string;
   readonly bond?: BondSpec & { readonly ports: readonly string[] };
   readonly vlan?: { readonly id: number; readonly parent: string };
+  readonly bridge?: { readonly port: string; readonly stp: boolean };
 }
 
 /**
  * Plans a machine's links, in this order: the primary port or bond, the VLAN that carries the machine's address (if
- * any), additional VLANs on the same port or bond, and additional ports.
+ * any), additional VLANs on the same port or bond, additional ports, and additional bonds. A bridge follows its port.
  */
-export function planLinks({ spec, machine, link, members = [], ports = [] }: MachineConfigRequest): PlannedLink[] {
-  const { dhcp = false, mtu, bond, vlan, vlans = [], links = [] } = machine.network ?? {};
-  const { gateway, vip } = spec.network;
+export function planLinks(request: MachineConfigRequest): PlannedLink[] {
+  const { spec, machine, link, members = [], ports = [], bondMembers = [] } = request;
+  const { dhcp = false, mtu, bond, bridge, vlan, vlans = [], links = [], bonds = [] } = machine.network ?? {};
+  const { vip } = spec.network;
   const address = {
     dhcp,
-    addresses: dhcp ? [] : [machineAddress(spec, machine)],
-    routes: dhcp || gateway === undefined ? [] : [{ via: gateway }],
-    ...(machine.role === 'controlplane' ? { vip } : {}),
+    ...machineAddressing(spec, machine, dhcp),
+    ...(machine.role === 'controlplane' && vip !== undefined ? { vip } : {}),
   };
   const base = {
     mtu,
@@ -44,13 +46,29 @@ export function planLinks({ spec, machine, link, members = [], ports = [] }: Mac
   });
   return [
     ...(vlan === undefined
-      ? [{ ...base, ...address }]
-      : [
-          { ...base, ...withoutAddress },
-          { ...onBase(vlan), mtu, ...address },
-        ]),
-    ...vlans.map(({ id, ...rest }) => ({ ...onBase(id), ...linkAddressing(rest) })),
-    ...links.map((rest, at) => ({ kind: 'physical' as const, name: ports[at] ?? '', ...linkAddressing(rest) })),
+      ? bridged({ ...base, ...address }, bridge)
+      : [{ ...base, ...withoutAddress }, ...bridged({ ...onBase(vlan), mtu, ...address }, bridge)]),
+    ...vlans.flatMap((one) => bridged({ ...onBase(one.id), ...linkAddressing(one) }, one.bridge)),
+    ...links.flatMap((one, at) =>
+      bridged({ kind: 'physical', name: ports[at] ?? '', ...linkAddressing(one) }, one.bridge),
+    ),
+    ...bonds.flatMap((one, at) =>
+      bridged(
+        { kind: 'bond', name: one.name, bond: { ...one, ports: bondMembers[at] ?? [] }, ...linkAddressing(one) },
+        one.bridge,
+      ),
+    ),
+  ];
+}
+
+/** Moves a link's addresses, routes and VIP to a bridge on top of it. */
+function bridged(link: PlannedLink, bridge: MachineNetwork['bridge']): PlannedLink[] {
+  if (bridge === undefined) return [link];
+  const { bond: _, vlan: __, ...addressing } = link;
+  const { vip: ___, ...port } = link;
+  return [
+    { ...port, ...withoutAddress },
+    { ...addressing, kind: 'bridge', name: bridge.name, bridge: { port: link.name, stp: bridge.stp ?? false } },
   ];
 }
 
@@ -78,5 +96,17 @@ function vlanName(parent: string, id: number): string {
   return name.length > maxLinkNameLength ? `vlan${id}` : name;
 }
 
-const machineAddress = ({ network }: RackSpec, { address }: MachineSpec) =>
-  `${address}/${parseIpv4Subnet(network.subnet)?.prefixLength ?? 32}`;
+function machineAddressing(spec: RackSpec, { address, address6 }: MachineSpec, dhcp: boolean) {
+  const { subnet, gateway, gateway6 } = subnetOf(spec, address);
+  const onLink = gateway === undefined || isInSubnet(gateway, subnet) ? [] : [{ to: `${gateway}/32` }];
+  return {
+    addresses: [
+      ...(dhcp ? [] : [`${address}/${parseIpv4Subnet(subnet)?.prefixLength ?? 32}`]),
+      ...(address6 === undefined ? [] : [address6]),
+    ],
+    routes: [
+      ...(dhcp || gateway === undefined ? [] : [...onLink, { via: gateway }]),
+      ...(address6 === undefined || gateway6 === undefined ? [] : [{ via: gateway6 }]),
+    ],
+  };
+}

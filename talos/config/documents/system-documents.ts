@@ -1,4 +1,5 @@
-import { installDiskExpression, installDiskSelector } from '../../document/install-disk-selector.ts';
+import { talosOf } from '../../../core/rack-spec/talos-of.ts';
+import { installDiskExpression, installDiskPath, installDiskSelector } from '../../document/install-disk-selector.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
 import { installerImage } from '../installer-image.ts';
@@ -8,13 +9,18 @@ import type { MachineConfigRequest } from '../machine-config-request.ts';
 export function systemDocuments(contract: TalosContract, request: MachineConfigRequest): PlainDocument[] {
   const { spec, machine, secrets, installDisk } = request;
   const { clusterId: clusterID, clusterSecret } = secrets;
+  const path = installDiskPath(installDisk);
+  const match =
+    path === undefined
+      ? installDiskExpression(installDiskSelector(installDisk, machine.name))
+      : `${JSON.stringify(path)} in disk.symlinks`;
   return [
     // No DiscoveryServiceConfig: the service needs internet access, and the rack file already lists the members.
     configDocument(contract, 'DiscoveryIdentityConfig', { clusterID, clusterSecret }),
     configDocument(contract, 'UnattendedInstallConfig', {
-      installer: { image: installerImage(spec) },
+      installer: { image: installerImage(talosOf(spec, machine)) },
       provisioning: {
-        diskSelector: { match: installDiskExpression(installDiskSelector(installDisk, machine.name)) },
+        diskSelector: { match },
         wipe: false,
       },
     }),

@@ -7,7 +7,7 @@ it('rejects a patch that replaces the etcd CA, including through the EtcdCAConfi
   const withoutSection = 'cluster: {etcd: {$patch: delete}}\n';
   for (const inline of [patch, `${withoutSection}---\n${patch}`]) {
     const spec = exampleSpec({ talos: 'v1.15.0', rack: { patches: { controlplane: [{ inline }] } } });
-    const refused = checkPatches(spec, spec.machines[0]!);
+    const refused = checkPatches(spec, spec.machines[0]!).refused;
     expect(refused).toMatchObject([{ message: expect.stringContaining('cluster secrets') as string }]);
     expect(JSON.stringify(refused)).not.toContain('canary');
   }

@@ -1,16 +1,21 @@
-import { isMap, isScalar } from 'yaml';
-import type { SourceLocation } from '../../../core/fault.ts';
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import {
+  type ClusterSubnets,
+  clusterSubnetProblems,
+  defaultNodeMask,
+} from '../../../core/rack-spec/checks/cluster-subnet-problems.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { diffConfigs } from '../../diff/diff-configs.ts';
-import { nodeAt, pairOf, titleOf } from '../../document/config-document.ts';
-import { parseDocuments } from '../../document/parse-documents.ts';
+import { type ConfigDocument, type ConfigProblem, pairOf, textOf, titleOf } from '../../document/config-document.ts';
 import { contractOf, type TalosContract } from '../../document/talos-contract.ts';
-import { type ConfigPatch, type PatchLayers, tryPatches } from '../../patch/apply-patches.ts';
-import { validateConfig } from '../../validate/validate-config.ts';
+import type { ConfigPatch, PatchLayers } from '../../patch/apply-patches.ts';
+import { parsePatch } from '../../patch/parse-patch.ts';
+import { findRuntimeProblems, validateDocuments } from '../../validate/validate-config.ts';
+import { type BuiltInComponents, builtInComponentsOf } from '../documents/built-in-components.ts';
 import { placeholderRequest } from '../placeholder-request.ts';
-import { renderUnpatchedConfig } from '../render-machine-config.ts';
-import { patchLayersOf } from './config-patches.ts';
-import { managedSettingOf } from './managed-fields.ts';
+import { orderedPatches } from './config-patches.ts';
+import { findContradictions } from './managed-settings.ts';
+import { type PatchedConfig, patchConfig, patchFittingConfig } from './patch-config.ts';
+import { clusterNetworkPlaces, readSetting, readTexts } from './read-settings.ts';
 
 /** A rejected rack file patch, with the location and the problem. */
 export interface RefusedPatch {
@@ -23,67 +28,101 @@ export interface RefusedPatch {
   readonly message: string;
 }
 
-/**
- * Validates a machine's patches without needing the machine. Rejects a patch that Talos would reject, one that produces
- * an invalid config, and one that changes a field managed by the rack file. Never quotes a value.
- */
-export function checkPatches(spec: RackSpec, machine: MachineSpec): readonly RefusedPatch[] {
-  const minor = contractOf(spec.talos.version);
-  let config = renderUnpatchedConfig(placeholderRequest(spec, machine));
-  const faults = problemsOf(config, minor);
-  const refused: RefusedPatch[] = [];
-  const layers = patchLayersOf(spec, machine);
-  for (const layer of ['all', 'role', 'class', 'machine'] as const) {
-    for (const [index, patch] of layers[layer].entries()) {
-      const { patched, problems } = tryPatches(config, { [layer]: [patch] }, minor);
-      const refuse = (place: Pick<SourceLocation, 'path' | 'line'>, message: string) => {
-        const { path, line } = place;
-        refused.push({ layer, index, path, ...(line === undefined ? {} : { line }), message });
-      };
-      for (const { place, message } of problems) refuse(place, message);
-      if (problems.length > 0) continue;
-      const changes = diffConfigs(config, patched, { minor, random: noRandom });
-      const managed = changes.flatMap((change) => {
-        const what = managedSettingOf(change);
-        return what === undefined ? [] : [{ ...change, what }];
-      });
-      for (const [at, { document, path, what }] of managed.entries()) {
-        // Report each managed setting once.
-        if (managed.findIndex((one) => one.what === what) !== at) continue;
-        refuse(placeIn(patch, document, path), `${document}: a patch must not change ${what}`);
-      }
-      if (managed.length > 0) continue;
-      const before = new Set(faults.map(keyOf));
-      for (const { document, path, message } of problemsOf(patched, minor)) {
-        if (before.has(keyOf({ document, path, message }))) continue;
-        refuse(placeIn(patch, document, path), `${document}: ${message}`);
-      }
-      config = patched;
-    }
-  }
-  return refused;
+/** The outcome of a machine's patches. */
+export interface PatchReport {
+  readonly refused: readonly RefusedPatch[];
+  /** The newest config layout that the patches fit. */
+  readonly form: TalosContract;
+  readonly components: BuiltInComponents;
+  readonly subnets: ClusterSubnets;
 }
 
-const problemsOf = (config: string, minor: TalosContract) => validateConfig(config, { minor });
+/**
+ * Validates a machine's patches without needing the machine. Rejects a patch that Talos cannot apply. Then validates the
+ * result of all patches, against Talos' rules and the rack file's keys, and reports each problem once, at the patch that
+ * introduced it. Never quotes a value.
+ */
+export function checkPatches(spec: RackSpec, machine: MachineSpec): PatchReport {
+  const request = placeholderRequest(spec, machine);
+  const patches = orderedPatches(spec, machine);
+  const config = patchFittingConfig(request, patches);
+  const { form, documents } = config;
+  const generated = patchConfig(request, [], form);
+  const problemsOf = (one: PatchedConfig) => findProblems(one.documents, generated.documents, spec, machine);
+  const refuse = (at: number, place: { path: string; line?: number | undefined }, message: string): RefusedPatch[] => {
+    const { layer, index } = patches[at] ?? {};
+    if (layer === undefined || index === undefined) return [];
+    return [{ layer, index, path: place.path, ...(place.line === undefined ? {} : { line: place.line }), message }];
+  };
+  const refused = config.refused.flatMap(({ index, place, message }) => refuse(index, place, message));
+  const problems = problemsOf(config);
+  if (problems.length > 0) {
+    const keysBefore = patches.map(
+      (_, at) => new Set(problemsOf(patchConfig(request, patches.slice(0, at), form)).map(keyOf)),
+    );
+    for (const problem of problems) {
+      const at = keysBefore.findLastIndex((keys) => !keys.has(keyOf(problem)));
+      refused.push(...refuse(at, placeIn(patches[at], problem), `${problem.document}: ${problem.message}`));
+    }
+  }
+  return { refused, form, components: builtInComponentsOf(documents, machine), subnets: subnetsIn(documents) };
+}
 
-const keyOf = ({ document, path, message }: { document: string; path: string; message: string }) =>
-  JSON.stringify([document, path, message]);
+const keyOf = ({ document, path, message }: ConfigProblem): string => JSON.stringify([document, path, message]);
 
-/** Only the paths of the differences are used, so secret fingerprints need no random key. */
-const noRandom = { bytes: (count: number) => new Uint8Array(count) };
+function findProblems(
+  documents: readonly ConfigDocument[],
+  generated: readonly ConfigDocument[],
+  spec: RackSpec,
+  machine: MachineSpec,
+): readonly ConfigProblem[] {
+  const contradictions = findContradictions(generated, { spec, machine, documents });
+  // Talos' rules would only describe the same mistake again, in terms of values that the operator never wrote.
+  if (contradictions.length > 0) return contradictions;
+  const minor = contractOf(spec.talos.version);
+  const invalid = [...validateDocuments(documents, { minor }), ...findRuntimeProblems(documents, minor)];
+  return invalid.length > 0 ? invalid : movedSubnetProblems(documents, spec);
+}
+
+/** Subnets that no patch has changed are checked, and reported, as keys of the rack file. */
+function movedSubnetProblems(documents: readonly ConfigDocument[], spec: RackSpec): ConfigProblem[] {
+  const subnets = subnetsIn(documents);
+  const moved = (['podSubnet', 'serviceSubnet'] as const).filter((key) => subnets[key] !== spec.cluster[key]);
+  if (moved.length === 0) return [];
+  return clusterSubnetProblems(spec, subnets).map(({ key, message }) => {
+    const [{ document = 'main', path = '' } = {}] = readSetting(documents, clusterNetworkPlaces[`${key}s`]);
+    return { document, path, message };
+  });
+}
+
+function subnetsIn(documents: readonly ConfigDocument[]): ClusterSubnets {
+  const read = (key: keyof typeof clusterNetworkPlaces) => readTexts(documents, clusterNetworkPlaces[key]);
+  const isIpv4 = (text: string) => !text.includes(':');
+  return {
+    // Without a list, Talos uses its own defaults.
+    podSubnet: read('podSubnets').find(isIpv4) ?? '10.244.0.0/16',
+    serviceSubnet: read('serviceSubnets').find(isIpv4) ?? '10.96.0.0/12',
+    nodeMask: read('allocatesNodeCidrs').includes('false') ? undefined : Number(read('nodeMask')[0] ?? defaultNodeMask),
+  };
+}
 
 /** Finds the line of the patch that sets a config path, or its nearest ancestor. */
-function placeIn({ text }: ConfigPatch, document: string, path: string): { path: string; line?: number } {
-  const found = parseDocuments(text).documents.find((one) => titleOf(one) === document);
-  if (found === undefined) return { path };
-  const keys = path.replaceAll(/\[\d+\]/g, '').split('.');
-  for (let count = keys.length; count > 0; count -= 1) {
-    const above = count === 1 ? found.root : nodeAt(found.root, ...keys.slice(0, count - 1));
-    // Use the key's line, since a mapping value starts on the next one.
-    const key = isMap(above) ? pairOf(above, keys[count - 1] ?? '')?.key : undefined;
-    const line = isScalar(key) ? found.lineOf(key) : undefined;
-    if (line !== undefined) return { path, line };
+function placeIn(patch: ConfigPatch | undefined, { document, path }: ConfigProblem) {
+  const parsed = parsePatch(patch?.text ?? '');
+  const documents = 'documents' in parsed ? parsed.documents : [];
+  const found = documents.find((one) => titleOf(one) === document) ?? documents[0];
+  let node: unknown = found?.root;
+  let at: Node | undefined = found?.root;
+  for (const [step] of path.matchAll(/\[\d+\]|[^.[]+/g)) {
+    if (isSeq(node)) {
+      // Lists are appended to, so an index in the config can be beyond the patch's own items.
+      node = node.items[Number(step.slice(1, -1))] ?? (node.items.length === 1 ? node.items[0] : undefined);
+      at = (node as Node | undefined) ?? at;
+    } else {
+      const pair = isMap(node) ? pairOf(node, step) : undefined;
+      if (isScalar(pair?.key) && textOf(pair.key) === step) at = pair.key;
+      node = pair?.value;
+    }
   }
-  const line = found.lineOf(found.root);
-  return { path, ...(line === undefined ? {} : { line }) };
+  return { path, line: found?.lineOf(at) };
 }

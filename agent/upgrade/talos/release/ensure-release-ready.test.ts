@@ -18,6 +18,7 @@ it.each([
   const config = `version: v1alpha1\nmachine: { kernel: { modules: [{ name: ${module} }] } }\n`;
   const rack = {
     options: { rackFile: { spec }, emit: () => undefined },
+    journal: { entries: [] },
     cluster: { kube: async () => ({ nodes: new Map([['n1', 'v1.35.0']]) }), talos: async () => config },
   } as unknown as OpenRack;
   const seen = {

@@ -1,9 +1,11 @@
+import { talosOf } from '../../../../core/rack-spec/talos-of.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import { installerExtensions, kernelModulesIn } from '../../../../talos/index.ts';
 import { drbdDevices } from '../../../disruption/gates/drbd-devices.ts';
 import { readConfig } from '../../../status/drift/read-config.ts';
 import type { ObservedMachine } from '../inspect-machines.ts';
 import { noticeFor, type ReleaseFacts, releaseNotReady, releaseRequirements } from './release-requirements.ts';
+import { undeclaredDrops } from './undeclared-drops.ts';
 
 /**
  * Checks that each machine meets the requirements of the target Talos version. It runs before the confirmation prompt,
@@ -26,7 +28,7 @@ export async function ensureReleaseReady(
       usesIpvs,
       kubernetes: nodes.get(entry.name) ?? rack.options.rackFile.spec.kubernetes.version,
       extensions: image?.extensions ?? [],
-      nextExtensions: installerExtensions(rack.options.rackFile.spec),
+      nextExtensions: installerExtensions(talosOf(rack.options.rackFile.spec, entry)),
       inUse: [
         ...(drbdDevices(observation).length > 0 ? ['drbd'] : []),
         ...(observation.disks.some(({ signatures }) => /zfs/i.test(signatures.join())) ? ['zfs'] : []),
@@ -39,6 +41,13 @@ export async function ensureReleaseReady(
       const modules = config === undefined ? [] : kernelModulesIn(config);
       missing.push(...missingOf({ ...facts, modules }).map((what) => `${entry.name} ${what}`));
     }
+    const dropped = undeclaredDrops(rack.options.rackFile.spec, entry, image, rack.journal.entries).map(
+      (one) => `siderolabs/${one}`,
+    );
+    if (dropped.length > 0)
+      missing.push(
+        `${entry.name} would lose ${dropped.join(', ')}: add to talos.schematic, or list under talos.dropExtensions`,
+      );
     notices.add(noticeFor(facts) ?? '');
   }
   for (const reason of notices) if (reason !== '') emit({ type: 'plan.doubted', reason });

@@ -1,0 +1,23 @@
+import { contractOf, isContractAtLeast } from '../../document/talos-contract.ts';
+import type { PlainDocument } from '../../document-builder/config-document.ts';
+import type { MachineConfigRequest } from '../machine-config-request.ts';
+import { connectivityProbe } from './connectivity-probe.ts';
+import { kubernetesDocuments } from './kubernetes-documents.ts';
+import { mainDocument } from './main-document.ts';
+import { networkDocuments } from './network-documents.ts';
+import { systemDocuments } from './system-documents.ts';
+
+/** Talos 1.11 uses one document, 1.12 and 1.13 split out the network, and 1.14 splits out nearly everything. */
+export function machineConfigDocuments(request: MachineConfigRequest): PlainDocument[] {
+  const { form: contract = contractOf(request.spec.talos.version) } = request;
+  const main = mainDocument(contract, request);
+  // A 1.11-style config on an upgraded machine still needs the probe, as a separate document.
+  if (!isContractAtLeast(contract, 'v1.12')) return [main, ...connectivityProbe(request.spec, request.machine)];
+  if (!isContractAtLeast(contract, 'v1.14')) return [main, ...networkDocuments(contract, request)];
+  return [
+    main,
+    ...systemDocuments(contract, request),
+    ...networkDocuments(contract, request),
+    ...kubernetesDocuments(contract, request),
+  ];
+}

@@ -1,0 +1,2 @@
+/** Stands for a secret, or for a fact that only the machine can report. */
+export const placeholder = 'PLACEHOLDER';
