@@ -39,7 +39,7 @@ export function applyPatches(config: string, layers: PatchLayers, minor: TalosCo
 }
 
 /** Like `applyPatches`, but returns the problems and skips the patches that have any. */
-export function tryPatches(
+function tryPatches(
   config: string,
   layers: PatchLayers,
   minor: TalosContract,
