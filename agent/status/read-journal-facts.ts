@@ -12,9 +12,11 @@ export async function readJournalFacts(
   path: string,
   { machines }: Pick<RackSpec, 'machines'>,
   ports: { readonly files: Files; readonly clock: Clock },
+  /** The journal of the current run. A dry run has records that are not in the file. */
+  opened?: Journal,
 ): Promise<JournalFacts | NoResponse> {
   try {
-    const journal = await Journal.open(path, { ...ports, readOnly: true });
+    const journal = opened ?? (await Journal.open(path, { ...ports, readOnly: true }));
     const memory = rackMemory(journal);
     const names = machines.map(({ name }) => name);
     return {

@@ -8,7 +8,7 @@ import {
   groupGateResults,
   unreachableGateResult,
 } from '../../core/plan/preview-gates.ts';
-import type { Clock, Files } from '../../core/ports.ts';
+import type { Clock, Files, Random } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
@@ -16,6 +16,7 @@ import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
 import { clusterLock } from '../../rack/access/cluster-lock.ts';
 import { ReadCache } from '../../rack/access/read-cache.ts';
+import { temporaryKubeconfig } from '../../rack/access/temporary-kubeconfig.ts';
 import { inventoryPath } from '../../rack/machines/inventory/inventory-path.ts';
 import { openInventory } from '../../rack/machines/inventory/open-inventory.ts';
 import { readTalos } from '../../rack/machines/inventory/read-talos.ts';
@@ -49,7 +50,7 @@ interface UpgradeCheck {
  */
 export async function checkUpgrade(
   { spec, secrets, accessFiles, stateDirectory }: UpgradeCheck,
-  ports: { readonly files: Files; readonly clock: Clock },
+  ports: { readonly files: Files; readonly clock: Clock; readonly random: Random },
 ): Promise<readonly GateResult[]> {
   if ((await secrets.keys()) === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
@@ -62,7 +63,10 @@ export async function checkUpgrade(
   const [findNow, limit] = [machineFinder({ spec, rack: () => rack, look }), pLimit(queryLimit)];
   const find: FindMachine = (entry, signal) => limit(findNow, entry, signal);
   const cache = new ReadCache(ports.clock);
-  const cluster = cache.cluster(clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files), pool }));
+  const fallback = temporaryKubeconfig(spec, secrets, ports);
+  const cluster = cache.cluster(
+    clusterAccess({ spec, secrets, accessFiles, files: cache.files(ports.files), fallback, pool }),
+  );
   const controlPlanes = machines.filter(({ role }) => role === 'controlplane');
   const [timeout, finished] = [new AbortController(), new AbortController()];
   void ports.clock.sleep(scaleTimeout(checkTimeout(machines.length)), finished.signal).then(() => timeout.abort());

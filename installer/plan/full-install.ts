@@ -7,6 +7,7 @@ import { installDeps } from './install-deps.ts';
 import { type InstallDeps, installPlan } from './install-plan.ts';
 import { readFluxManifest } from './read-flux-manifest.ts';
 import { readFluxSecrets } from './read-flux-secrets.ts';
+import { withVerifyTitles } from './with-verify-titles.ts';
 
 /**
  * Returns the builder of the full install plan, the only one that reads the Flux manifest. Faults: see
@@ -19,7 +20,7 @@ export async function fullInstall({ options, ports, memory, run }: OpenRack): Pr
     ...(await readFluxManifest({ spec, path }, ports.files)),
     ...(await readFluxSecrets({ directory: options.directory, file: spec.flux.secretsFile }, ports.files)),
   ];
-  return (deps) => installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() });
+  return (deps) => withVerifyTitles(installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() }), memory);
 }
 
 const temporarySourceNote =

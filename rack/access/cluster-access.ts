@@ -7,6 +7,7 @@ import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
 import { type EtcdCluster, queryEtcdCluster } from './etcd-cluster.ts';
 import { KubeClients } from './kube-clients.ts';
+import type { TemporaryKubeconfig } from './temporary-kubeconfig.ts';
 
 /** Connects to the cluster with the kubeconfig that an earlier step wrote. */
 export type UseKube = <T>(use: (kube: KubeClient) => Promise<T>) => Promise<T>;
@@ -23,9 +24,10 @@ export interface ClusterAccess {
 export const noCluster = defineFault<{ rack: string }>('installer/no-cluster', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `No record of cluster ${rack} in the local state directory`,
+  title: ({ rack }) => `Cluster ${rack} is not in the journal and was not found on the machines`,
   state: () => 'Nothing was started.',
-  remedy: () => 'Run rackwright up with the same rack file to install all of its machines.',
+  remedy: () =>
+    'If it exists, import its secrets (rackwright secrets import) and check that a node is reachable; if classes select its machines, restore the state directory. Otherwise run rackwright up to install it.',
 });
 
 const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {
@@ -49,12 +51,15 @@ export function clusterAccess({
   secrets,
   accessFiles,
   files,
+  fallback,
   pool = new TalosPool(),
 }: {
   readonly spec: RackSpec;
   readonly secrets: ClusterSecrets;
   readonly accessFiles: AccessFiles;
   readonly files: Pick<Files, 'readText'>;
+  /** Used if there is no kubeconfig next to the rack file. */
+  readonly fallback?: TemporaryKubeconfig;
   readonly pool?: TalosPool;
 }): ClusterAccess {
   const controlPlanes = spec.machines.filter((entry) => entry.role === 'controlplane');
@@ -66,7 +71,7 @@ export function clusterAccess({
   };
   const kubeClients = new KubeClients();
   const withKube = async <T>(at: string | undefined, use: (kube: KubeClient) => Promise<T>): Promise<T> => {
-    const text = await files.readText(accessFiles.kubeconfig);
+    const text = (await files.readText(accessFiles.kubeconfig)) ?? (await fallback?.());
     if (text === undefined) throw noKubeconfig({ path: accessFiles.kubeconfig });
     return use(kubeClients.get(text, at));
   };

@@ -17,6 +17,8 @@ export interface MachineSnapshot {
   readonly disk?: DiskId | undefined;
   /** Identifies the machine later, even under another name. */
   readonly macs: readonly string[];
+  /** It was recorded as a member without having responded as one, so `macs` may be those of its replacement. */
+  readonly isUnverified?: true;
 }
 
 export interface MachineHistory extends MachineSnapshot {
@@ -29,13 +31,14 @@ export interface MachineHistory extends MachineSnapshot {
 
 /** Decodes the history of such a step. The inverse is `encodeMachineSnapshot`. */
 export function decodeMachineHistory({ uncertain, confirmed, memory }: StepHistory): MachineHistory {
-  const { bootMark, disk } = memory ?? {};
+  const { bootMark, disk, unverified } = memory ?? {};
   return {
     isUncertain: uncertain,
     isConfirmed: confirmed,
     isBegun: uncertain || confirmed,
     ...(bootMark === undefined ? {} : { bootMark }),
     ...(disk === undefined ? {} : { disk: disk as DiskId }),
+    ...(unverified === undefined ? {} : { isUnverified: true }),
     macs: decodeMacs(memory),
   };
 }
@@ -44,7 +47,8 @@ export function decodeMachineHistory({ uncertain, confirmed, memory }: StepHisto
 export const decodeMacs = (memory: Memory | undefined): readonly string[] =>
   (memory?.['macs'] ?? memory?.['mac'] ?? '').split(' ').filter((mac) => mac !== '');
 
-export const encodeMachineSnapshot = ({ bootMark, disk, macs }: MachineSnapshot): Memory => ({
+export const encodeMachineSnapshot = ({ bootMark, disk, macs, isUnverified }: MachineSnapshot): Memory => ({
+  ...(isUnverified === undefined ? {} : { unverified: 'true' }),
   ...(bootMark === undefined ? {} : { bootMark }),
   ...(disk === undefined ? {} : { disk }),
   ...(macs.length === 0 ? {} : { macs: macs.join(' ') }),

@@ -33,7 +33,7 @@ export interface RackMemory {
   readonly installOf: (machine: string) => MachineHistory;
   readonly resetOf: (machine: string) => MachineHistory;
   readonly upgradeOf: (machine: string) => MachineHistory;
-  /** etcd bootstrap was confirmed, so there is a cluster with data to lose. */
+  /** etcd was bootstrapped or found running (see `detectCluster`), so there is a cluster with data to lose. */
   readonly hasCluster: () => boolean;
   readonly hasKeys: () => boolean;
   /** A test volume in the default pool was verified. */

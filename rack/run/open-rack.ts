@@ -26,6 +26,7 @@ import { type AccessFiles, accessFilesOf } from '../access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../access/cluster-access.ts';
 import { type ClusterLock, clusterLock } from '../access/cluster-lock.ts';
 import { ReadCache } from '../access/read-cache.ts';
+import { temporaryKubeconfig } from '../access/temporary-kubeconfig.ts';
 import { serveRack } from '../boots/serve-rack.ts';
 import { type ControlWatch, watchControlRequests } from '../control/watch-control-requests.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
@@ -37,6 +38,7 @@ import { addressesNearby, subnetScan } from '../machines/inventory/scan-subnets.
 import { type RackWatch, watchRack } from '../machines/inventory/watch-rack.ts';
 import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import { withoutVip } from '../machines/without-vip.ts';
+import { wasClusterFound } from '../memory/found-cluster.ts';
 import { type RackMemory, rackMemory } from '../memory/rack-memory.ts';
 import type { BucketCredentials } from '../memory/secrets/bucket-credentials.ts';
 import { type ClusterSecrets, clusterSecrets } from '../memory/secrets/cluster-secrets.ts';
@@ -190,7 +192,12 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   for (const fact of inventory.facts) watch.observe(fact);
   const accessFiles = accessFilesOf(spec, directory);
   const glance = new ReadCache(clock);
-  const cluster = glance.cluster(clusterAccess({ spec, secrets, accessFiles, files: glance.files(files), pool }));
+  const issueKubeconfig = temporaryKubeconfig(spec, secrets, ports);
+  // An install writes the kubeconfig, but a cluster that was found running may have none on this computer.
+  const fallback = async () => (wasClusterFound(journal) ? issueKubeconfig() : undefined);
+  const cluster = glance.cluster(
+    clusterAccess({ spec, secrets, accessFiles, files: glance.files(files), fallback, pool }),
+  );
   const orders = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
   const { name = 'unknown host', processes } = ports.host;

@@ -2,6 +2,7 @@ import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { completeRackFile } from './complete-rack-file.ts';
+import { detectCluster } from './detect-cluster.ts';
 import { type OpenRack, openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 import { describeOutcome, describeStop, type RunOutcome } from './run-outcome.ts';
 import { startRun } from './start-run.ts';
@@ -44,6 +45,7 @@ export async function runOnRack<Options extends RackOptions>(
 
 async function workOn(options: RackOptions, ports: RackPorts, { steps, work, isFixed }: RackJob): Promise<RunOutcome> {
   const rack = await openRack(options, ports);
+  await detectCluster(rack);
   await startRun(rack, await steps(rack), isFixed);
   const leave = await rack.serve();
   try {

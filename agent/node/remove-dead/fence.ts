@@ -45,7 +45,7 @@ export const fenceBy = (name: string, power: MachinePower, clock: Pick<Clock, 'm
  * replacement, whose power state would be that of a different machine.
  */
 export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fence | undefined> {
-  if (!identifiesInstalledMachine(rack, entry)) return undefined;
+  if (rack.memory.installOf(entry.name).isUnverified || !identifiesInstalledMachine(rack, entry)) return undefined;
   const power = await rack.power(entry);
   if (power === undefined || power.isWakeOnly) return undefined;
   return power.status(rack.options.stop).then(

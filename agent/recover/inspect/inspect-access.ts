@@ -18,7 +18,10 @@ export interface BadAccess {
 export async function inspectAccess({
   accessFiles,
   ports: { files, clock },
+  needsKubeconfig = true,
 }: {
+  /** False if commands issue a temporary kubeconfig when the file is missing. */
+  readonly needsKubeconfig?: boolean;
   readonly accessFiles: AccessFiles;
   readonly ports: Pick<RackPorts, 'files' | 'clock'>;
 }): Promise<readonly BadAccess[]> {
@@ -26,7 +29,8 @@ export async function inspectAccess({
   for (const file of ['kubeconfig', 'talosconfig'] as const) {
     const path = accessFiles[file];
     const text = await files.readText(path);
-    if (text === undefined && file === 'kubeconfig') bad.push({ file, why: `${path} does not exist` });
+    if (text === undefined && file === 'kubeconfig' && needsKubeconfig)
+      bad.push({ file, why: `${path} does not exist` });
     const expired =
       text === undefined ? undefined : certificatesIn(file, text, clock).find(({ daysLeft }) => daysLeft < 0);
     if (expired !== undefined)

@@ -2,6 +2,7 @@ import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
+import { wasClusterFound } from '../../../rack/memory/found-cluster.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { readSlowSyncs } from '../../etcd/member/read-slow-syncs.ts';
 import { isOtherMachine } from '../../node/replace/needs-removal.ts';
@@ -46,13 +47,13 @@ export async function readRecoveryFacts(rack: OpenRack): Promise<RecoveryFacts> 
   const names = spec.machines.map(({ name }) => name);
   return {
     ...{ ...answers, machines, ...(vip && { vip }), switches },
-    memory: await readJournalFacts(`${stateDirectory}/journal.jsonl`, spec, ports),
+    memory: await readJournalFacts(`${stateDirectory}/journal.jsonl`, spec, ports, journal),
     restore: memory.restore.stage(),
     rebooting: names.filter((name) => isRebooting(journal, name) && memory.installOf(name).isConfirmed),
     installing: names.filter((name) => memory.installOf(name).isUncertain),
     returned: await findReturned(rack, responseOf(answers.kubernetes)?.nodes ?? []),
     shortages: replicas.shortages,
-    badAccess: await inspectAccess(rack),
+    badAccess: await inspectAccess({ ...rack, needsKubeconfig: !wasClusterFound(journal) }),
     slowSyncs: new Map(slow.flatMap(([name, waits]) => (waits === undefined ? [] : [[name, waits] as const]))),
     unknown: [
       ...slow.filter(([, waits]) => waits === undefined).map(([name]) => `the etcd log of ${name} timed out`),

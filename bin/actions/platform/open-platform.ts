@@ -1,4 +1,5 @@
 import { isCozystack, platformLayers } from '../../../cluster/index.ts';
+import { temporaryKubeconfig } from '../../../rack/access/temporary-kubeconfig.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
@@ -11,6 +12,8 @@ export async function openPlatform(path: string, world: World) {
   const { spec } = place.rackFile;
   if (!isCozystack(spec) && platformLayers(spec).length === 0) throw noPlatform({ path });
   const accessFiles = accessFilesOf(spec, place.directory);
-  const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+  const secrets = secretsAt(place, world);
+  const fallback = temporaryKubeconfig(spec, secrets, world);
+  const { kube } = clusterAccess({ spec, secrets, accessFiles, files: world.files, fallback });
   return { spec, kube };
 }

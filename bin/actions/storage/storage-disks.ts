@@ -1,5 +1,6 @@
 import { type DiskLine, nodeAgentClient, readDiskReport } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { temporaryKubeconfig } from '../../../rack/access/temporary-kubeconfig.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
@@ -22,7 +23,9 @@ export const storageDisks = (
     const place = await loadRack(path, {}, world);
     const { spec } = place.rackFile;
     const accessFiles = accessFilesOf(spec, place.directory);
-    const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+    const secrets = secretsAt(place, world);
+    const fallback = temporaryKubeconfig(spec, secrets, world);
+    const { kube } = clusterAccess({ spec, secrets, accessFiles, files: world.files, fallback });
     const machines = names.length === 0 ? spec.machines : names.map((name) => ensureMachine(spec, name));
     const items = await readDiskReport(machines, nodeAgentClient(spec, kube, world.clock));
     const columns = [

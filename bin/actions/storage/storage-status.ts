@@ -1,6 +1,7 @@
 import { readStorageReport, type SecondSample, type StorageLine } from '../../../agent/index.ts';
 import { type ExitCode, Fault, viewOf } from '../../../core/fault.ts';
 import { type Millis, renderDuration, seconds } from '../../../core/values/millis.ts';
+import { temporaryKubeconfig } from '../../../rack/access/temporary-kubeconfig.ts';
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { renderBytes } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
@@ -44,7 +45,9 @@ export async function listStorage(
   const place = await loadRack(path, flags, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
-  const { kube } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+  const secrets = secretsAt(place, world);
+  const fallback = temporaryKubeconfig(spec, secrets, world);
+  const { kube } = clusterAccess({ spec, secrets, accessFiles, files: world.files, fallback });
   const items = await readStorageReport(spec.name, kube, second);
   const columns = [
     { head: 'KIND', cell: ({ kind }: StorageLine) => kind },

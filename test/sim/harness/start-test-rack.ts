@@ -107,6 +107,7 @@ export async function startTestRack(options: {
    * - 242 to 244 and 249 to 253: upgrade-schedules
    * - 245: upgrade-path
    * - 246 and 247: rotate
+   * - 254: without-journal
    */
   readonly number: number;
   /** How many times faster than real time its clock runs, if the computer keeps up. */

@@ -1,0 +1,36 @@
+import type { Journal } from '../../core/journal/journal.ts';
+import type { Memory } from '../../core/plan/step.ts';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { encodeMachineSnapshot, installStepId, type MachineSnapshot } from './machine-history.ts';
+
+const bootstrapStepId = 'bootstrap-etcd';
+
+/** Whether the cluster was found running, as opposed to installed with this journal. */
+export const wasClusterFound = (journal: Pick<Journal, 'pastOf'>): boolean =>
+  journal.pastOf(bootstrapStepId).memory?.['found'] !== undefined;
+
+/** The addresses that a found cluster had, under the keys of `settingsOf`. */
+export const foundAddresses = (journal: Pick<Journal, 'pastOf'>): Memory | undefined =>
+  wasClusterFound(journal) ? journal.pastOf(bootstrapStepId).memory : undefined;
+
+/** Records a machine that is already installed. */
+export const recordFoundMachine = (
+  journal: Pick<Journal, 'append'>,
+  name: string,
+  snapshot: MachineSnapshot,
+): Promise<void> => recordDone(journal, installStepId(name), encodeMachineSnapshot(snapshot));
+
+/** Records a cluster that already exists. Call it after recording its machines, so that a crash loses none of them. */
+export async function recordFoundCluster(
+  journal: Pick<Journal, 'append'>,
+  { network, machines }: Pick<RackSpec, 'network' | 'machines'>,
+): Promise<void> {
+  const addresses = Object.fromEntries(machines.map(({ name, address }) => [`machines.${name}.address`, address]));
+  await recordDone(journal, bootstrapStepId, { found: 'running', 'network.vip': network.vip, ...addresses });
+  await journal.append({ type: 'step.confirmed', step: 'secrets' });
+}
+
+async function recordDone(journal: Pick<Journal, 'append'>, step: string, memory: Memory): Promise<void> {
+  await journal.append({ type: 'step.started', step, memory });
+  await journal.append({ type: 'step.confirmed', step });
+}

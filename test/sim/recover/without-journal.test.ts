@@ -1,0 +1,51 @@
+import { cp, mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { minutes } from '../../../core/values/millis.ts';
+import { expectExit } from '../harness/expect-exit.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
+
+/** Leaves only the rack file and the keys. */
+async function keepOnlyKeys({ folder }: TestRack): Promise<void> {
+  const state = join(folder, '.local/state/rackwright/demo');
+  await cp(join(state, 'secrets.age'), join(folder, 'secrets.age'));
+  for (const path of [state, join(folder, 'demo.kubeconfig'), join(folder, 'demo.talosconfig')])
+    await rm(path, { recursive: true, force: true });
+  await mkdir(state, { mode: 0o700 });
+  await cp(join(folder, 'secrets.age'), join(state, 'secrets.age'));
+}
+
+const casesOf = ({ events }: CommandRun) =>
+  events.flatMap((event) => (event.type === 'trouble.found' ? [event.kind] : []));
+const titlesOf = ({ events }: CommandRun) =>
+  events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.steps.map(({ title }) => title) : []));
+
+it('upgrades and recovers a cluster with only the rack file and the keys', () =>
+  withInstalledCluster(254, { controlPlanes: 3, workers: 1, spares: 0 }, async (testRack) => {
+    await keepOnlyKeys(testRack);
+    const up = await testRack.run(['up', '--dry-run']);
+    expectExit(up, 2);
+    expect(titlesOf(up)).toContain('Verify that etcd is running');
+    expect(titlesOf(up).filter((title) => /^(Install Talos|Bootstrap etcd|Generate)/.test(title))).toEqual([]);
+    expectExit(await testRack.run(['upgrade', '--dry-run']), 0);
+
+    await testRack.rack.machine('node-1').powerOff();
+    await testRack.clock.sleep(minutes(1));
+    const shown = await testRack.run(['recover', '--dry-run']);
+    expectExit(shown, 2);
+    expect(casesOf(shown)).toEqual(['worker-dead']);
+    expectExit(await testRack.run(['recover', '--yes', '--confirm', 'node-1']), 0);
+    testRack.rack.machine('node-1').powerOn();
+    await testRack.clock.sleep(minutes(4));
+    const back = await testRack.run(['recover', '--yes']);
+    expectExit(back, 0);
+    expect(casesOf(back)).toEqual(['machine-back']);
+
+    await keepOnlyKeys(testRack);
+    for (const name of ['cp-2', 'cp-3']) await testRack.rack.machine(name).powerOff();
+    await testRack.clock.sleep(minutes(1));
+    const restored = await testRack.run(['recover', '--case', 'quorum-lost', '--yes', '--confirm', 'demo']);
+    expectExit(restored, 0);
+    expect(etcdMemberNames(testRack)).toEqual(['cp-1']);
+  }));
