@@ -18,6 +18,7 @@ export { runReplace } from './node/replace/run-replace.ts';
 export { runReset } from './node/reset/run-reset.ts';
 export { runWipe } from './node/wipe/run-wipe.ts';
 export { runRackPower } from './power/rack/run-rack-power.ts';
+export { runRebootNode } from './power/reboot/run-reboot-node.ts';
 export { type PowerRequest, runPower } from './power/run-power.ts';
 export { runRecover } from './recover/run-recover.ts';
 export { runRotate } from './rotate/run-rotate.ts';

@@ -42,6 +42,7 @@ import { addServiceCommand } from './commands/platform/service-command.ts';
 import { addTenantCommand } from './commands/platform/tenant-command.ts';
 import { addPowerCommand } from './commands/power/power-command.ts';
 import { addRackCommand } from './commands/power/rack-command.ts';
+import { addRebootCommand } from './commands/power/reboot-command.ts';
 import { addStorageCommand } from './commands/storage/storage-command.ts';
 import { addCheckCommand } from './commands/upgrade/check-command.ts';
 import { addControlCommands } from './commands/upgrade/control-commands.ts';
@@ -87,6 +88,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     node: addNodeCommand,
     reset: addResetCommand,
     wipe: addWipeCommand,
+    reboot: addRebootCommand,
     power: addPowerCommand,
     rack: addRackCommand,
   },

@@ -46,6 +46,7 @@ function splitOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrid
 
 function recover(options: RecoverOptions): RackJob {
   return {
+    bootsOnDemand: true,
     isFixed: isImmutableSetting,
     steps: async (rack) => [
       // The gates of an install cannot be overridden.
@@ -57,7 +58,11 @@ function recover(options: RecoverOptions): RackJob {
       ]),
     ],
     async work(rack) {
-      const outcome = await repairMostSevere(rack, options, await readRecoveryFacts(rack));
+      const first = await readRecoveryFacts(rack);
+      // DHCP requests reveal the address of a machine that has lost its config, and a replacement may already be booting.
+      if (!options.readOnly && first.machines.some(({ talos }) => isNoResponse(talos)))
+        await rack.bootServer.tryStart();
+      const outcome = await repairMostSevere(rack, options, first);
       if (outcome.kind !== 'failed' || !outcome.faults.some(({ code }) => code === 'installer/not-silent'))
         return outcome;
       // While a machine is checked for unreachability, it may turn up at another address without its config.

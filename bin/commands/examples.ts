@@ -45,6 +45,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'node replace': ['node replace cp-2 --dry-run', 'node replace cp-2 lab.yaml'],
   'node remove': ['node remove worker-2 --dry-run', 'node remove cp-3 lab.yaml'],
   'node release': ['node release worker-2 --reason "boot order was wrong"'],
+  reboot: ['reboot worker-1', 'reboot cp-2 lab.yaml --dry-run'],
   rollback: ['rollback worker-1', 'rollback cp-2 lab.yaml --dry-run'],
   reset: ['reset worker-2 --dry-run', 'reset cp-2 lab.yaml --dead'],
   wipe: ['wipe worker-2 --dry-run', 'wipe cp-2 lab.yaml --address 10.0.0.52'],

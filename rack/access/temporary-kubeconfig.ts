@@ -1,4 +1,5 @@
 import type { Clock, Random } from '../../core/ports.ts';
+import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { createAdminKubeconfig } from '../../talos/index.ts';
@@ -25,7 +26,7 @@ export function temporaryKubeconfig(
     const authority = signing.kubernetesCa.crt;
     const at = ports.clock.now().getTime();
     if (last?.authority !== authority || at < last.at || at - last.at >= reissueAfter) {
-      const request = { cluster: name, endpoint: `https://${network.vip}:6443`, hours: validHours };
+      const request = { cluster: name, endpoint: apiEndpoint({ network }), hours: validHours };
       last = { authority, at, text: createAdminKubeconfig(signing, request, ports) };
     }
     return last.text;

@@ -19,7 +19,7 @@ const interfaceMissing = defineFault<{ name: string; there: readonly string[] }>
   kind: 'operator',
   title: ({ name, there }) => `Network interface ${name} does not exist (available: ${there.join(', ')})`,
   state: () => 'Nothing was started.',
-  remedy: () => 'Correct network.interface in the rack file.',
+  remedy: () => 'Pass --interface, or correct network.interface in the rack file.',
 });
 
 const interfaceDown = defineFault<{ name: string }>('installer/interface-down', {

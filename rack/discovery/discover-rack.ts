@@ -18,6 +18,12 @@ export async function discoverRack(
   concerns: (machine: string) => boolean = () => true,
 ): Promise<{ readonly rack: Rack } | { readonly early: RunOutcome }> {
   const { options, memory, watch } = open;
+  const serveIfMissing = async () => {
+    if (!areAllReachable(options.rackFile.spec, watch.rack(), concerns)) await open.bootServer.start();
+  };
+  await serveIfMissing();
+  // A machine in maintenance mode needs a network boot again if it is power-cycled before its install.
+  if (!options.readOnly) await open.bootServer.tryStart();
   const asleep = await powerOnMachines(open, concerns);
   if (asleep !== undefined) return { early: asleep };
   const isUnderWay = (name: string) => memory.installOf(name).isUncertain;
@@ -34,6 +40,7 @@ export async function discoverRack(
     // One machine may become unreachable while others are being discovered.
     const rack = watch.rack();
     if (areAllReachable(options.rackFile.spec, rack, concerns)) return { rack };
+    await serveIfMissing();
   }
 }
 

@@ -9,9 +9,11 @@ const bootstrapStepId = 'bootstrap-etcd';
 export const wasClusterFound = (journal: Pick<Journal, 'pastOf'>): boolean =>
   journal.pastOf(bootstrapStepId).memory?.['found'] !== undefined;
 
-/** The addresses that a found cluster had, under the keys of `settingsOf`. */
-export const foundAddresses = (journal: Pick<Journal, 'pastOf'>): Memory | undefined =>
-  wasClusterFound(journal) ? journal.pastOf(bootstrapStepId).memory : undefined;
+/** The VIP and endpoint that are set, under the keys of `settingsOf`. */
+export const apiSettings = ({ vip, endpoint }: RackSpec['network']): Memory => ({
+  ...(vip === undefined ? {} : { 'network.vip': vip }),
+  ...(endpoint === undefined ? {} : { 'network.endpoint': endpoint }),
+});
 
 /** Records a machine that is already installed. */
 export const recordFoundMachine = (
@@ -26,7 +28,7 @@ export async function recordFoundCluster(
   { network, machines }: Pick<RackSpec, 'network' | 'machines'>,
 ): Promise<void> {
   const addresses = Object.fromEntries(machines.map(({ name, address }) => [`machines.${name}.address`, address]));
-  await recordDone(journal, bootstrapStepId, { found: 'running', 'network.vip': network.vip, ...addresses });
+  await recordDone(journal, bootstrapStepId, { found: 'running', ...apiSettings(network), ...addresses });
   await journal.append({ type: 'step.confirmed', step: 'secrets' });
 }
 

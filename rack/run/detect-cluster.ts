@@ -88,15 +88,20 @@ const isConfigured = ({ observation }: InspectedEntry): boolean => observation?.
 
 /**
  * Whether etcd has been bootstrapped: a control plane has etcd data, with or without quorum, or a worker accepts the
- * cluster's credentials. A worker gets its certificate through the VIP, which needs etcd.
+ * cluster's credentials. A worker gets its certificate through the VIP, which needs etcd. Through another endpoint it may
+ * not, so there a worker counts unless every control plane reports that it has no data.
  */
 async function showsCluster({ cluster, options }: OpenRack, inspected: readonly InspectedEntry[]): Promise<boolean> {
   const members = inspected.filter(isConfigured).map(({ entry }) => entry);
-  if (members.some(({ role }) => role === 'worker')) return true;
-  const data = await queryEach(members, (entry) =>
+  const hasWorker = members.some(({ role }) => role === 'worker');
+  const { network, machines } = options.rackFile.spec;
+  if (hasWorker && network.endpoint === undefined) return true;
+  const isControlPlane = ({ role }: MachineSpec) => role === 'controlplane';
+  const data = await queryEach(members.filter(isControlPlane), (entry) =>
     cluster.talos(entry, (client) => findEtcdData(client, options.stop)).catch(unknown),
   );
-  return data.includes('some');
+  const areAllEmpty = data.filter((one) => one === 'none').length === machines.filter(isControlPlane).length;
+  return data.includes('some') || (hasWorker && !areAllEmpty);
 }
 
 async function readMembership({ options, secrets, accessFiles, ports, cluster }: OpenRack): Promise<Membership> {

@@ -27,6 +27,7 @@ import { type ClusterAccess, clusterAccess } from '../access/cluster-access.ts';
 import { type ClusterLock, clusterLock } from '../access/cluster-lock.ts';
 import { ReadCache } from '../access/read-cache.ts';
 import { temporaryKubeconfig } from '../access/temporary-kubeconfig.ts';
+import { type BootServerSwitch, bootServerSwitch } from '../boots/boot-server-switch.ts';
 import { serveRack } from '../boots/serve-rack.ts';
 import { type ControlWatch, watchControlRequests } from '../control/watch-control-requests.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
@@ -137,8 +138,10 @@ export interface OpenRack {
   readonly consoles: RackConsoles;
   /** Runs a plan with this rack's journal and interrupt signals. */
   execute(plan: Plan): Promise<PlanResult>;
-  /** Serves network boots and polls known machines. Returns a function that stops both. */
-  serve(): Promise<() => Promise<void>>;
+  /** Start it before a machine is network-booted. */
+  readonly bootServer: BootServerSwitch;
+  /** Polls known machines and, unless `boots` is false, serves network boots. Returns a function that stops both. */
+  serve(options?: { readonly boots?: boolean }): Promise<() => Promise<void>>;
   /** Flushes the inventory and releases the cluster lock. */
   close(): Promise<void>;
 }
@@ -210,6 +213,22 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   });
   const powerOf = rackPower({ ...options, spec }, ports);
   const consoles = rackConsoles(clock);
+  const bootServer = bootServerSwitch(() => {
+    const cache = new AssetCache(options.cacheDirectory, ports);
+    const { discoverFor, allowInterfaces } = options;
+    return serveRack({
+      spec,
+      directory,
+      stateDirectory,
+      cache,
+      watch,
+      journal,
+      emit,
+      discoverFor,
+      allowInterfaces,
+      ...ports,
+    });
+  });
   return {
     options,
     ports,
@@ -229,18 +248,14 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
       return powerOf(entry, entry.uuid ?? (seen.kind === 'found' ? seen.machine.uuid : undefined));
     },
     execute: (plan) => runPlan({ plan, journal, clock, emit, pollEvery, pause, stop }),
-    async serve() {
+    bootServer,
+    async serve({ boots = true } = {}) {
       const leaving = new AbortController();
-      const cache = new AssetCache(options.cacheDirectory, ports);
-      const { discoverFor, allowInterfaces } = options;
-      const boots = await serveRack({
-        ...{ spec, directory, stateDirectory, cache, watch, journal, emit, discoverFor, allowInterfaces },
-        ...ports,
-      });
+      if (boots) await bootServer.start();
       const scouting = watch.scout(pollEvery, leaving.signal);
       return async () => {
         leaving.abort();
-        await Promise.all([boots.close(), scouting]);
+        await Promise.all([bootServer.stop(), scouting]);
       };
     },
     // The inventory holds only hints, so a failed flush does not change the outcome of the run.

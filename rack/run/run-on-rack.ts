@@ -1,6 +1,7 @@
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
+import { servesInstalledMachines } from '../boots/boot-server-switch.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import { detectCluster } from './detect-cluster.ts';
 import { type OpenRack, openRack, type RackOptions, type RackPorts } from './open-rack.ts';
@@ -13,7 +14,8 @@ export interface RackJob {
   readonly steps: (rack: OpenRack) => Promise<Plan>;
   /** Selects the settings that must be unchanged since the first install. By default none. */
   readonly isFixed?: (path: string) => boolean;
-  /** Network boots are served while this runs. */
+  /** The boot server runs only once the job starts it (`OpenRack.bootServer`). By default it runs during all of `work`. */
+  readonly bootsOnDemand?: true;
   readonly work: (rack: OpenRack) => Promise<RunOutcome>;
 }
 
@@ -43,12 +45,15 @@ export async function runOnRack<Options extends RackOptions>(
   return last.exitCode;
 }
 
-async function workOn(options: RackOptions, ports: RackPorts, { steps, work, isFixed }: RackJob): Promise<RunOutcome> {
+async function workOn(options: RackOptions, ports: RackPorts, job: RackJob): Promise<RunOutcome> {
+  const { steps, work, isFixed, bootsOnDemand } = job;
   const rack = await openRack(options, ports);
   await detectCluster(rack);
   await startRun(rack, await steps(rack), isFixed);
-  const leave = await rack.serve();
+  const boots = bootsOnDemand !== true || options.discoverFor !== undefined;
+  const leave = await rack.serve({ boots });
   try {
+    if (!boots) await serveInstalledMachines(rack);
     const outcome = await work(rack);
     await rack.journal.append({ type: 'run.ended', outcome: outcome.kind });
     return outcome;
@@ -56,4 +61,13 @@ async function workOn(options: RackOptions, ports: RackPorts, { steps, work, isF
     await leave();
     await rack.close();
   }
+}
+
+/** Serves machines that reboot during the run, if the rack file says that they use the boot server and this host can. */
+async function serveInstalledMachines({ bootServer, options }: OpenRack): Promise<void> {
+  if (options.readOnly || !servesInstalledMachines(options.rackFile.spec)) return;
+  const failure = await bootServer.tryStart();
+  if (failure === undefined) return;
+  const reason = `The boot server is not running, so rebooting machines get no DHCP or boot reply from this computer: ${failure}`;
+  options.emit({ type: 'plan.doubted', reason });
 }

@@ -47,7 +47,8 @@ export function removeDeadDeps(
         const own = installed().length > 0 ? installed() : [entry.mac ?? ''];
         const macs = [...new Set([...own, ...machines().flatMap((one) => one.macs)])].filter((mac) => mac !== '');
         // Without a MAC address the machine could not be held if it returns.
-        if (macs.length === 0) throw removalBlocked({ name, why: 'none of its MAC addresses is known' });
+        if (macs.length === 0)
+          throw removalBlocked({ name, why: 'none of its MAC addresses is known; set mac in its rack file entry' });
         await memory.recordRemoval(name, macsToHold(macs, memory.removedMachines()));
       },
     },

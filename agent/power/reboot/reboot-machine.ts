@@ -21,7 +21,7 @@ export interface RebootMachine {
   readonly wipesEtcdData: boolean;
 }
 
-/** Step that reboots a control plane. It is done once the boot ID differs from the one recorded with the request. */
+/** Step that reboots a node. It is done once the boot ID differs from the one recorded with the request. */
 export const rebootMachine = ({ entry, find, talos, gates, wipesEtcdData }: RebootMachine): Step =>
   defineStep<ShutdownState>({
     id: rebootStepId(entry.name),
@@ -48,7 +48,7 @@ export const rebootMachine = ({ entry, find, talos, gates, wipesEtcdData }: Rebo
       talos(entry, async (client) => {
         if (wipesEtcdData) return wipeEtcd(client, observation, signal);
         await ensureSameMachine(client, observation, signal);
-        await forfeitEtcdLeadership(client, signal);
+        if (entry.role === 'controlplane') await forfeitEtcdLeadership(client, signal);
         await client.reboot('DEFAULT', { signal });
       }),
   });

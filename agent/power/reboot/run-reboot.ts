@@ -1,4 +1,5 @@
 import type { Journal } from '../../../core/journal/journal.ts';
+import type { Gate } from '../../../core/plan/gate.ts';
 import { inSequence } from '../../../core/plan/in-sequence.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
@@ -33,7 +34,7 @@ export interface RebootPolicy extends Pick<DisruptionPolicy, 'offlineBecause'> {
   readonly approval: Approval;
 }
 
-const rebootedStepId = (name: string) => `rebooted/${name}`;
+export const rebootedStepId = (name: string) => `rebooted/${name}`;
 
 /**
  * Whether a reboot was requested and the node is not uncordoned yet. Being unreachable does not mean that such a
@@ -44,12 +45,15 @@ export function isRebooting(journal: Pick<Journal, 'pastOf'>, name: string): boo
   return (uncertain || confirmed) && !journal.pastOf(rebootedStepId(name)).confirmed;
 }
 
-/** Plan that reboots one control plane with the same safeguards as an upgrade. */
+/** Plan that reboots one node with the same safeguards as an upgrade. */
 export function rebootPlan(
   rack: OpenRack,
   entry: MachineSpec,
-  { wipesEtcdData = false }: { readonly wipesEtcdData?: boolean } = {},
-  policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
+  {
+    wipesEtcdData = false,
+    moreGates = [],
+  }: { readonly wipesEtcdData?: boolean; readonly moreGates?: readonly Gate[] } = {},
+  policy: Partial<DisruptionPolicy> = {},
 ): Plan {
   const { cluster, claim, watch, options, journal } = rack;
   const { spec } = options.rackFile;
@@ -66,16 +70,18 @@ export function rebootPlan(
     ...shutdownGates(
       entry,
       { ...deps, askEtcd: queryRemainingMembers },
-      { offlineBecause: policy.offlineBecause, outageBecause: undefined },
+      { offlineBecause: policy.offlineBecause, outageBecause: policy.outageBecause },
     ),
+    ...moreGates,
     ...(wipesEtcdData ? [notEtcdMemberGate(name, askEtcd)] : []),
   ];
   const reboot = rebootMachine({ entry, find, talos: cluster.talos, gates, wipesEtcdData });
+  const isControlPlane = entry.role === 'controlplane';
   return inSequence([
     claim.step,
-    backupStep({ ...backup, after: [] }),
+    ...(isControlPlane ? [backupStep({ ...backup, after: [] })] : []),
     ...takeNodeDown(entry, deps, { after: [], steps: [reboot] }),
-    waitForVotingMember(name, { after: [], ask: askEtcd }),
+    ...(isControlPlane ? [waitForVotingMember(name, { after: [], ask: askEtcd })] : []),
     waitHealthy(entry, deps, { after: [] }),
     { ...uncordonNode(name, cluster.kube, []), id: rebootedStepId(name) },
     ...checkVolumesAfterReboot(name, { spec, kube: cluster.kube }, []),
@@ -107,7 +113,7 @@ export const runReboot = (
         approval,
         losing,
         partitions: await etcdPartitions(rack, wipesEtcdData ? [entry] : []),
-        done: `${name} has rebooted and is a voting etcd member`,
+        done: `${name} has rebooted and is ${entry.role === 'worker' ? 'healthy' : 'a voting etcd member'}`,
       })),
       async plan(by) {
         if (isNewReboot && !options.readOnly)

@@ -53,6 +53,7 @@ export const rollback = (options: RollbackOptions): RackJob => {
   const entry = ensureMachine(options.rackFile.spec, options.machine);
   const { name } = entry;
   return {
+    bootsOnDemand: true,
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
       return rollbackPlan(rack, entry, options, { route: unknownRoute(options), isKubeReachable: true });

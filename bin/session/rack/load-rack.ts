@@ -9,6 +9,7 @@ import {
   readSourceText,
   withClassMachines,
 } from '../../../rack/index.ts';
+import { ensureSameCluster } from '../../../rack/memory/ensure-same-cluster.ts';
 import { assetCacheOf } from '../paths/cache-paths.ts';
 import { ensureStateFormat } from '../paths/state-format.ts';
 import { ensureStateNotInRootHome } from '../paths/state-in-root-home.ts';
@@ -56,7 +57,10 @@ export async function loadRack(
   if (flags.state === undefined && flags.needsState !== false)
     await ensureStateNotInRootHome(rackFile.spec.name, { env, files });
   const stateDirectory = resolve(workingDirectory, flags.state ?? stateDirectoryOf(rackFile.spec.name, env));
-  if (flags.needsState !== false) await ensureStateFormat(stateDirectory, files);
+  if (flags.needsState !== false) {
+    await ensureStateFormat(stateDirectory, files);
+    await ensureSameCluster(rackFile.spec, stateDirectory, files);
+  }
   const user = env['RACKWRIGHT_BMC_USER'];
   const password = env['RACKWRIGHT_BMC_PASSWORD'];
   const keyId = env['RACKWRIGHT_BUCKET_KEY_ID'];

@@ -22,6 +22,7 @@ export interface CollectFlags extends SearchFlags {
 
 /** The flags of the boot server. */
 export interface ServeFlags {
+  readonly interface?: string;
   readonly discover?: Millis;
   readonly allowInterface?: readonly string[];
   readonly metrics?: Endpoint;
@@ -58,11 +59,9 @@ export const withInventoryOptions = (command: Command): Command =>
 
 export const withServeOptions = (command: Command): Command =>
   withBootServerOptions(
-    command.option(
-      '--discover <minutes>',
-      'let machines that are not in the rack file boot for this long',
-      parseMinutes,
-    ),
+    command
+      .option('--interface <name>', 'provisioning network interface (default: from the rack file)')
+      .option('--discover <minutes>', 'let machines that are not in the rack file boot for this long', parseMinutes),
   );
 
 /** Adds the options of commands that run the boot server. */

@@ -4,7 +4,7 @@ import { defineFault, type ExitCode, faultFrom, viewOf } from '../../../core/fau
 import type { PlanView } from '../../../core/plan/plan-view.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { safeJson } from '../../../core/values/safe-json.ts';
-import { addressesToScan, type RackOptions, withFingerprints } from '../../../rack/index.ts';
+import { addressesToScan, type RackFile, type RackOptions, withFingerprints } from '../../../rack/index.ts';
 import { type Answer, type ConfirmOptions, chooseRenderer, createMetrics, createRenderer } from '../../../ui/index.ts';
 import { handleInterrupts } from '../handle-interrupts.ts';
 import { renderCause } from '../printing/render-cause.ts';
@@ -105,7 +105,7 @@ export async function runRackCommand(
     const { pause, stop, leave } = interrupts;
     const options: RackOptions = {
       ...place,
-      rackFile: withFingerprints(place.rackFile, flags.fingerprint ?? new Map()),
+      rackFile: withFingerprints(withInterface(place.rackFile, flags.interface), flags.fingerprint ?? new Map()),
       command,
       resumeCommand: withoutRetry(command),
       readOnly,
@@ -137,6 +137,12 @@ export async function runRackCommand(
     await renderer.close();
   }
 }
+
+/** Applies `--interface`. */
+const withInterface = (rackFile: RackFile, name: string | undefined): RackFile =>
+  name === undefined
+    ? rackFile
+    : { ...rackFile, spec: { ...rackFile.spec, network: { ...rackFile.spec.network, interface: name } } };
 
 /** The events that `--quiet` still shows: failures, interrupts and non-zero outcomes. */
 const isShownWhenQuiet = (event: Event) =>

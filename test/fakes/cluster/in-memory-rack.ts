@@ -12,6 +12,7 @@ import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.t
 import type { MachinePower } from '../../../pxe/index.ts';
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
+import { bootServerSwitch } from '../../../rack/boots/boot-server-switch.ts';
 import { watchRack } from '../../../rack/machines/inventory/watch-rack.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { encodeMachineSnapshot, installStepId } from '../../../rack/memory/machine-history.ts';
@@ -135,6 +136,7 @@ export class InMemoryRack {
         read: async (at) => machines.observe(at),
         remember: () => undefined,
       }),
+      bootServer: bootServerSwitch(async () => ({ close: async () => undefined })),
       claim: {
         step: { id: 'claim-cluster', title: '', after: [], timeout: minutes(1), check: async () => done },
         gate: { id: 'cluster-claim', title: '', check: async () => pass },

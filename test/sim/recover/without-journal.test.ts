@@ -1,7 +1,9 @@
 import { cp, mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { parseDocument } from 'yaml';
 import { minutes } from '../../../core/values/millis.ts';
+import { demoMachines } from '../../../simulator/demo-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
 import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
@@ -28,7 +30,23 @@ it('upgrades and recovers a cluster with only the rack file and the keys', () =>
     expectExit(up, 2);
     expect(titlesOf(up)).toContain('Verify that etcd is running');
     expect(titlesOf(up).filter((title) => /^(Install Talos|Bootstrap etcd|Generate)/.test(title))).toEqual([]);
+
+    // This computer has neither the provisioning interface nor the UKI.
+    await rm(join(testRack.folder, 'talos.efi'));
+    await testRack.changeFile((text) => text.replace('interface: lo', 'interface: absent0'));
+    expectExit(await testRack.run(['up', '--dry-run']), 1, 'installer/interface-missing');
+    expectExit(await testRack.run(['up', '--dry-run', '--interface', 'lo']), 4, 'pxe/uki-missing');
     expectExit(await testRack.run(['upgrade', '--dry-run']), 0);
+    const departed = () => testRack.rack.statistics().departures.map(({ hostname }) => hostname);
+    const before = departed().length;
+    for (const name of ['node-1', 'cp-2']) {
+      const rebooted = await testRack.run(['reboot', name, '--yes']);
+      expectExit(rebooted, 0);
+      const started = rebooted.events.flatMap((event) => (event.type === 'step.started' ? [event.step] : []));
+      expect(started).toEqual(expect.arrayContaining([`cordon/${name}`, `reboot/${name}`, `rebooted/${name}`]));
+      expectExit(await testRack.run(['reboot', name, '--dry-run']), 2);
+    }
+    expect(departed().slice(before)).toEqual(['cp-2']);
 
     await testRack.rack.machine('node-1').powerOff();
     await testRack.clock.sleep(minutes(1));
@@ -45,6 +63,12 @@ it('upgrades and recovers a cluster with only the rack file and the keys', () =>
     await keepOnlyKeys(testRack);
     for (const name of ['cp-2', 'cp-3']) await testRack.rack.machine(name).powerOff();
     await testRack.clock.sleep(minutes(1));
+    // The entry of cp-3 has only a UUID, and a removed machine is held by its MAC address.
+    await testRack.changeFile((text) => {
+      const file = parseDocument(text);
+      file.setIn(['machines', 2, 'mac'], demoMachines[2]?.mac);
+      return file.toString();
+    });
     const restored = await testRack.run(['recover', '--case', 'quorum-lost', '--yes', '--confirm', 'demo']);
     expectExit(restored, 0);
     expect(etcdMemberNames(testRack)).toEqual(['cp-1']);
