@@ -2,13 +2,16 @@ import { expect, it } from 'vitest';
 import {
   flux,
   healthyCluster,
+  leaderless,
   machines,
   nodes,
   noResponse,
+  off,
   timedOut,
   worker,
 } from '../status/testing/healthy-cluster.ts';
 import { ensureMachinesReachable, ensureStateKnown } from './ensure-state-known.ts';
+import { findCases } from './recovery-cases.ts';
 
 it('refuses success while a worker is unreachable and its node is still Ready', () => {
   const facts = { ...healthyCluster, machines: machines().with(3, { ...worker, talos: noResponse }) };
@@ -23,6 +26,18 @@ it('accepts that a worker that was taken out of service is down', () => {
   };
   expect(() => ensureStateKnown(facts)).not.toThrow();
   expect(() => ensureMachinesReachable(facts)).not.toThrow();
+});
+
+it('proposes a restore only by name while the BMC of an unreachable control plane does not respond', () => {
+  const facts = {
+    ...healthyCluster,
+    machines: machines({ etcd: leaderless(1) }, off, off),
+    kubernetes: noResponse,
+    switches: new Map([['cp-2', 'unknown' as const]]),
+  };
+  expect(findCases(facts)).toEqual([]);
+  expect(() => ensureStateKnown(facts)).toThrow('the power control of cp-2 did not respond');
+  expect(findCases(facts, 'quorum-lost').map(({ row }) => row.kind)).toEqual(['quorum-lost']);
 });
 
 it('names every query without a result', () => {

@@ -27,6 +27,9 @@ export function describeUnknown(facts: RecoveryFacts): string | undefined {
     ...machines
       .filter((machine) => (isTimeout(machine.talos) || isTimeout(machine.etcd)) && !isKnownAbsent(facts, machine))
       .map(({ name, talos }) => `${isTimeout(talos) ? name : `etcd on ${name}`} timed out`),
+    ...machines
+      .filter(({ name, talos }) => !hasLeader && isNoResponse(talos) && facts.switches?.get(name) === 'unknown')
+      .map(({ name }) => `the power control of ${name} did not respond`),
     ...(hasLeader && !isListed ? ['etcd did not list its members'] : []),
     ...(isTimeout(storage) ? ['LINSTOR timed out'] : []),
     ...(isNoResponse(memory) ? [memory.silence] : []),

@@ -22,7 +22,7 @@ export interface RecoveryFacts extends Pick<ClusterFacts, 'machines' | 'kubernet
   readonly returned?: readonly ReturnedMachine[];
   /** Per out-of-service machine: the volumes that have too few replicas without it. */
   readonly shortages?: ReadonlyMap<string, readonly string[]>;
-  /** Power state per non-voting control plane, where its power control is reachable. */
+  /** Power state per non-voting control plane, where it has a power control. */
   readonly switches?: ReadonlyMap<string, RecoveryPowerState>;
   readonly vip?: VipFacts;
   /** Per control plane: the durations of etcd's recent slow disk syncs. */

@@ -1,11 +1,14 @@
 import { expect, it } from 'vitest';
 import type { MachinePower } from '../../../pxe/index.ts';
+import { powerRefused, powerUnsupported } from '../../../pxe/power/power-faults.ts';
 import { InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
 import { machines, off } from '../../status/testing/healthy-cluster.ts';
 import { bootTimeout, bringBackStepId, inspectPowerStates } from './inspect-power-states.ts';
 
-async function look(rack: InMemoryRack, state: string) {
-  rack.power = { status: async () => state } as unknown as MachinePower;
+async function look(rack: InMemoryRack, state: string | Error) {
+  rack.power = {
+    status: async () => (state instanceof Error ? Promise.reject(state) : state),
+  } as unknown as MachinePower;
   let seen = {};
   await rack.run(async (open) => {
     seen = Object.fromEntries(await inspectPowerStates(open, machines(off, off, off)));
@@ -19,6 +22,13 @@ it('does not offer to power on a removed machine or a replacement', async () => 
   await rack.journal.append({ type: 'machine.removed', machine: 'cp-2', macs: [rack.machine('cp-2').mac] });
   rack.assignSpare('cp-3');
   expect(await look(rack, 'off')).toEqual({ 'cp-1': 'off' });
+});
+
+it('tells a power control that does not respond from one that cannot report a state', async () => {
+  const rack = await InMemoryRack.start();
+  const about = { by: 'the BMC', what: 'report the power state' };
+  expect(await look(rack, powerRefused({ ...about, why: 'timed out' }))).toMatchObject({ 'cp-2': 'unknown' });
+  expect(await look(rack, powerUnsupported(about))).toEqual({});
 });
 
 it('allows a machine that it powered on a limited time to boot', async () => {

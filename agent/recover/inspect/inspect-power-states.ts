@@ -1,3 +1,4 @@
+import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
@@ -9,8 +10,8 @@ import { identifiesInstalledMachine } from '../../node/remove-dead/fence.ts';
 import { isRemoved } from '../../node/replace/slot-of.ts';
 import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
 
-/** `starting` means that `recover` powered the machine on recently. */
-export type RecoveryPowerState = PowerState | 'starting';
+/** `starting`: `recover` powered the machine on recently. `unknown`: its power control did not respond. */
+export type RecoveryPowerState = PowerState | 'starting' | 'unknown';
 
 /** Large servers take ten minutes to boot. */
 export const bootTimeout: Millis = minutes(20);
@@ -30,11 +31,14 @@ export async function inspectPowerStates(
     .map(({ name }) => ensureMachine(rack.options.rackFile.spec, name))
     .filter((entry) => !isRemoved(rack, entry.name) && identifiesInstalledMachine(rack, entry));
   const states = new Map<string, RecoveryPowerState>();
-  // An unreachable power control blocks no case. Fencing reports it if it is needed.
-  const said = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(() => undefined)));
+  const said = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(stateAfterFailure)));
   for (const [at, { name }] of away.entries()) if (said[at] !== undefined) states.set(name, said[at]);
   return states;
 }
+
+/** A power control that cannot report a state, or rejects the login, counts as absent. Fencing reports that. */
+const stateAfterFailure = (thrown: unknown): 'unknown' | undefined =>
+  faultFrom(thrown).kind === 'environment' ? 'unknown' : undefined;
 
 async function stateOf(rack: OpenRack, entry: MachineSpec): Promise<RecoveryPowerState | undefined> {
   const state = await (await rack.power(entry))?.status(rack.options.stop);

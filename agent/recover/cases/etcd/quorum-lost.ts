@@ -11,21 +11,28 @@ export const quorumLost: RecoveryCase = {
     const controlPlanes = facts.machines.filter(({ role }) => role === 'controlplane');
     const answering = members.filter(({ voice }) => voice !== undefined);
     if (hasLeader || answering.length >= majority || facts.restore === 'told') return undefined;
-    const isUnproven = controlPlanes.some(
+    const isTimedOut = controlPlanes.some(
       ({ name, talos, etcd }) => (isTimeout(talos) || isTimeout(etcd)) && facts.switches?.get(name) !== 'off',
     );
     // The API server needs quorum to read the nodes, which outweighs missing responses.
-    const isFirsthand = !isUnproven && controlPlanes.some(({ talos }) => !isNoResponse(talos));
+    const isFirsthand = !isTimedOut && controlPlanes.some(({ talos }) => !isNoResponse(talos));
     if (!isFirsthand && !isNoResponse(facts.kubernetes)) return undefined;
+    // Powering such a machine on might bring quorum back without a restore.
+    const mayBeOff = controlPlanes.some(
+      ({ name, talos }) => isNoResponse(talos) && facts.switches?.get(name) === 'unknown',
+    );
     return {
-      isUnproven,
+      isUnproven: isTimedOut || mayBeOff,
       says: `etcd quorum lost: ${answering.length}/${members.length} members reachable, ${majority} required. Workloads keep running, but nothing in the cluster can change`,
       evidence: controlPlanes.map(({ name, address, talos, etcd }) => {
         const own = responseOf(etcd);
         if (own !== undefined) return `${name}: its etcd responds, but has no leader`;
         if (!isNoResponse(talos))
           return `${name}: Talos is reachable, but etcd ${isTimeout(etcd) ? 'timed out' : 'is not'}`;
-        const isOn = (facts.switches?.get(name) ?? 'off') !== 'off';
+        const power = facts.switches?.get(name) ?? 'off';
+        if (power === 'unknown')
+          return `${name}: ${address}: ${talos.silence}; its power control does not respond, so it may only be off`;
+        const isOn = power !== 'off';
         return `${name}: ${address}: ${talos.silence}${isOn ? '; its power control reports on, so it may be healthy behind a network fault' : ''}`;
       }),
     };
