@@ -1,5 +1,6 @@
 import { create } from '@bufbuild/protobuf';
-import { describe, expect, it } from 'vitest';
+import { status } from '@grpc/grpc-js';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { nodeClock } from '../../bin/adapters/host/node-clock.ts';
 import { faultFrom } from '../../core/fault.ts';
 import { VersionResponseSchema } from '../../talos/gen/machine/machine_pb.ts';
@@ -14,8 +15,15 @@ const entry = { name: 'cp-1', role: 'controlplane', address: '127.94.9.1', disk:
 const [from, to] = [await createClusterCa('osCa', ports), await createClusterCa('osCa', ports)];
 const rotation = { authority: 'osCa', from, to } as const;
 
+/** Decides, by their number, which of the machine's responses time out. */
+let timesOut: (call: number) => boolean;
+beforeEach(() => {
+  timesOut = () => false;
+});
+
 /** Probes a machine that accepts these CAs. The first one signed its server certificate. */
 async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...Side[]]): Promise<string | undefined> {
+  let calls = 0;
   const server = await serveTalos({
     authority: { key: rotation[trusted[0]].key, crt: trusted.map((side) => rotation[side].crt).join('\n') },
     demandsClientCertificate: true,
@@ -23,7 +31,9 @@ async function prove(phase: keyof typeof rotationPhases, ...trusted: [Side, ...S
     clock: nodeClock,
     machine: {
       version: (_, answer) =>
-        answer(null, create(VersionResponseSchema, { messages: [{ version: { tag: 'v1.13.9' } }] })),
+        timesOut(++calls)
+          ? answer({ code: status.DEADLINE_EXCEEDED })
+          : answer(null, create(VersionResponseSchema, { messages: [{ version: { tag: 'v1.13.9' } }] })),
     },
   });
   const { signal } = new AbortController();
@@ -46,5 +56,10 @@ describe('verifyPhase', () => {
   it('waits in the retire phase while certificates from the old CA are accepted', async () => {
     expect(await prove('retire', 'to', 'from')).toMatch(/old CA/);
     expect(await prove('retire', 'to')).toBeUndefined();
+  });
+
+  it('does not take a timeout for a rejection of the old CA', async () => {
+    timesOut = (call) => call === 2;
+    await expect(prove('retire', 'to', 'from')).rejects.toMatchObject({ isTimeout: true });
   });
 });

@@ -52,7 +52,11 @@ export async function verifyPhase(
   if (missing !== undefined || phase.refusesOld !== true) return missing;
   const isRefused = await connectAs('from').then(
     () => false,
-    () => true,
+    (thrown: unknown) => {
+      // A timeout does not show that the old CA is rejected.
+      if (faultFrom(thrown).isTimeout) throw thrown;
+      return true;
+    },
   );
   // A restarting server refuses every client, so check that the new CA still works.
   return isRefused ? verifyNewCa() : 'still accepts certificates from the old CA';
