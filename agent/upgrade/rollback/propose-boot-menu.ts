@@ -9,6 +9,7 @@ import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { Proposal } from '../../../rack/run/operate.ts';
 import { proposeSteps } from '../../../rack/run/propose-steps.ts';
+import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
 import { versionBeforeUpgrade } from '../talos/steps/upgrade-history.ts';
 import { bootMenuUnavailable, unreachableGate } from './unreachable-gate.ts';
 
@@ -35,7 +36,11 @@ export async function proposeBootMenu(
   const { followConsole } = power ?? {};
   if (power === undefined || followConsole === undefined)
     throw bootMenuUnavailable({ name, why: 'the rack file names no BMC with a serial console for it' });
-  const unreachable = unreachableGate(name, { kube: rack.cluster.kube, answers });
+  const unreachable = unreachableGate(name, {
+    kube: rack.cluster.kube,
+    answers,
+    mayKubernetesBeUp: () => isKubernetesReachable(rack),
+  });
   const off = powerOffStep({ name, power, after: [], clock, gates: [...gates, unreachable] });
   const plan: Plan = [
     off,
