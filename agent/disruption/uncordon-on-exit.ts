@@ -2,6 +2,7 @@ import { isCordoned, type KubeClient, type KubeObject, nodeReadiness } from '../
 import { faultFrom } from '../../core/fault.ts';
 import type { Journal } from '../../core/journal/journal.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
+import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { lastStarted } from '../../rack/memory/last-started.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RackJob } from '../../rack/run/run-on-rack.ts';
@@ -37,7 +38,7 @@ export async function withUncordon(rack: Rack, work: () => Promise<RunOutcome>):
     isFinished = outcome.kind === 'done' || outcome.kind === 'shown';
     return outcome;
   } finally {
-    const signal = AbortSignal.timeout(uncordonTimeout);
+    const signal = AbortSignal.timeout(scaleTimeout(uncordonTimeout));
     const warnings = await rack.cluster
       .kube((client) => uncordonUnchanged(rack, client, signal))
       .catch((thrown: unknown) =>

@@ -23,6 +23,17 @@ it.each([
   ['the API hangs and etcd is not running', { kube: timedOut, kubeAt: timedOut, talos: slowEtcd('Failed') }, false],
   ['the control plane does not respond at all', { kube: timedOut, kubeAt: timedOut, talos: timedOut }, false],
 ])('decides whether to drain when %s', async (_when, cluster, expected) => {
-  const options = { rackFile: { spec: { machines: [{ role: 'controlplane' }] } } };
+  const options = { rackFile: { spec: { machines: [{ role: 'controlplane' }] } }, emit: () => undefined };
   expect(await isKubernetesReachable({ cluster, options } as unknown as OpenRack)).toBe(expected);
+});
+
+it('warns if only timeouts suggest an outage', async () => {
+  const reasons: string[] = [];
+  const options = {
+    rackFile: { spec: { machines: [{ name: 'cp-1', role: 'controlplane' }] } },
+    emit: ({ reason }: { reason: string }) => reasons.push(reason),
+  };
+  const cluster = { kube: timedOut, kubeAt: timedOut, talos: timedOut };
+  expect(await isKubernetesReachable({ cluster, options } as unknown as OpenRack)).toBe(false);
+  expect(reasons).toEqual([expect.stringMatching(/cp-1 timed out.*--timeout/)]);
 });

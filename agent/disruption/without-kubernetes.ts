@@ -11,6 +11,7 @@ export async function isKubernetesReachable({ cluster, options }: OpenRack): Pro
   const signal = options.stop;
   const atVip = await cluster.kube((client) => client.readyz(signal)).catch(faultFrom);
   if (typeof atVip === 'boolean' || !atVip.isTimeout) return atVip === true;
+  const timedOut: string[] = [];
   const mayServe = async (entry: MachineSpec) => {
     const ready = await cluster.kubeAt(entry, (client) => client.readyz(signal)).catch(faultFrom);
     if (typeof ready === 'boolean' || !ready.isTimeout) return ready === true;
@@ -19,10 +20,16 @@ export async function isKubernetesReachable({ cluster, options }: OpenRack): Pro
     if (!etcd.isTimeout) return false;
     // An overloaded etcd is slow to report its status too, while a member without a leader still responds.
     const services = await cluster.talos(entry, (client) => client.services({ signal })).catch(faultFrom);
+    if ('isTimeout' in services && services.isTimeout) timedOut.push(entry.name);
     return !('isTimeout' in services) && services.some(({ id, state }) => id === 'etcd' && state === 'Running');
   };
   const controlPlanes = options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
-  return (await Promise.all(controlPlanes.map(mayServe))).includes(true);
+  if ((await Promise.all(controlPlanes.map(mayServe))).includes(true)) return true;
+  if (timedOut.length > 0) {
+    const reason = `The Kubernetes API and Talos on ${timedOut.join(', ')} timed out, so Kubernetes is treated as down and no node is drained. If the cluster is only slow, run the same command with a longer --timeout.`;
+    options.emit({ type: 'plan.doubted', reason });
+  }
+  return false;
 }
 
 /**
