@@ -3,7 +3,7 @@ import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { readEtcdMembership } from '../../../rack/access/etcd-state.ts';
 import { isEtcdUnreachable, removeMember } from '../../../rack/access/remove-member.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
-import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
+import { type DiskId, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { readSystemVolumes } from '../../../talos/index.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
@@ -81,7 +81,7 @@ export function resetDeps(
       forget: () => memory.forgetInstall(name, `${name} is reset`),
       async reset({ address, disks }, signal) {
         for (const id of approved === undefined ? [] : [approved, ...approvedOthers]) {
-          const disk = disks.find((one) => idOf(one, disks) === id);
+          const disk = disks.find((one) => systemIdOf(one, disks) === id);
           if (disk !== undefined) await memory.recordDiskLayout(name, disk, id);
         }
         // Not graceful: the drain and etcd removal are already done, and Talos would wait for a member that has left.

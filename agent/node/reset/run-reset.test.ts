@@ -21,6 +21,14 @@ describe('reset', () => {
     ]);
   });
 
+  it('journals the partitions of a system disk that is identified by its slot', async () => {
+    const rack = await InMemoryRack.start();
+    rack.machine('node-1').systemSlot = 'pci-0000:00:04.0';
+    expect(await rack.run(reset, 'node-1')).toBe('done');
+    const kept = rack.journal.entries.flatMap(({ record }) => (record.type === 'disk.kept' ? [record.path] : []));
+    expect(kept).toEqual(['/dev/sda']);
+  });
+
   it('wipes nothing and uncordons the node if EPHEMERAL is on a different disk than when the plan was approved', async () => {
     const rack = await InMemoryRack.start();
     const machine = rack.machine('node-1');

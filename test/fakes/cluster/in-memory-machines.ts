@@ -16,6 +16,8 @@ export interface InMemoryMachine {
   wipes: number;
   /** The serial of a second disk, which holds EPHEMERAL and a user volume. Empty if it reports none. */
   ephemeralOn?: string | undefined;
+  /** Its system disk has a partition, and reports this slot instead of a serial. */
+  systemSlot?: string;
   config?: MachineSpec | undefined;
   /** The etcd member in its data directory, even after etcd has removed it. */
   member?: EtcdMember | undefined;
@@ -64,7 +66,7 @@ export class InMemoryMachines {
   }
 
   observe(address: string): TalosObservation {
-    const { mac, config, boots, ephemeralOn } = this.#at(address);
+    const { mac, config, boots, ephemeralOn, systemSlot } = this.#at(address);
     const disk = {
       name: 'sda',
       path: '/dev/sda',
@@ -83,7 +85,9 @@ export class InMemoryMachines {
       signatures: config === undefined ? [] : ['xfs EPHEMERAL on sdb1', 'xfs u-data on sdb2'],
       ...(ephemeralOn === '' ? {} : { serial: ephemeralOn ?? '' }),
     };
-    const disks = ephemeralOn === undefined ? [disk] : [disk, second];
+    const layout = config === undefined ? [] : [{ on: 'sda1', sizeBytes: 10 ** 8 }];
+    const system = systemSlot === undefined ? disk : { ...anonymous, slot: systemSlot, layout };
+    const disks = ephemeralOn === undefined ? [system] : [system, second];
     return {
       ...{ ...inMaintenance, address, bootMark: `${mac} ${boots}`, disks, leftovers: [] },
       uuid: `4c4c4544-0042-3510-8052-${mac.replaceAll(':', '')}`,
