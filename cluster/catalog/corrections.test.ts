@@ -20,8 +20,70 @@ describe('chart workarounds', () => {
       'http://seaweedfs-s3.seaweedfs.svc.cluster.local:8333',
     ],
     ['loki', 'recreates its gateway on a single node', 'gateway.deploymentStrategy.type', 'Recreate'],
+    ['loki', 'has a retention period', 'loki.limits_config.retention_period', '336h'],
+    ['loki', 'enforces its retention period', 'loki.compactor.retention_enabled', true],
+    ['fluent-bit', 'runs on dedicated control planes', 'tolerations', [{ operator: 'Exists' }]],
+    [
+      'fluent-bit',
+      'labels logs with their pod',
+      'config.outputs',
+      expect.stringContaining("pod=$kubernetes['pod_name']"),
+    ],
+    ['cilium', 'restarts its agents when a setting changes', 'rollOutCiliumPods', true],
+    ['cilium', 'restarts its operator when a setting changes', 'operator.rollOutPods', true],
+    ['cilium', 'restarts Envoy when a setting changes', 'envoy.rollOutPods', true],
+    ['etcd-operator', 'has enough memory to start', 'manager.resources.limits.memory', '512Mi'],
   ])('%s %s', (id, _, path, value) => {
     expect(made(id, 'HelmRelease')).toHaveProperty(`spec.values.${path}`, value);
+  });
+
+  it.each([
+    ['cilium', ['resources', 'initResources', 'operator.resources', 'envoy.resources']],
+    ['metallb', ['controller.resources', 'speaker.resources']],
+    ['cert-manager', ['resources', 'webhook.resources', 'cainjector.resources']],
+    ['loki', ['singleBinary.resources', 'sidecar.resources']],
+    ['seaweedfs', ['master.resources', 'volume.resources', 'filer.resources', 's3.resources']],
+  ])('%s has memory limits, so Talos does not kill it first', (id, paths) => {
+    for (const path of paths) expect(made(id, 'HelmRelease')).toHaveProperty(`spec.values.${path}.limits.memory`);
+  });
+
+  it.each([
+    ['10.244.0.0/16', '100.65.0.0/16'],
+    ['100.65.0.0/16', '100.66.0.0/16'],
+  ])('behind Kube-OVN with pods in %s, Cilium takes its own addresses from %s', (podSubnet, own) => {
+    const rack = rackWith({ with: ['kube-ovn'] });
+    const layer = platformLayers({ ...rack, cluster: { ...rack.cluster, podSubnet } }).find(
+      ({ id }) => id === 'cilium',
+    );
+    expect(layer?.objects.find(({ kind }) => kind === 'HelmRelease')).toMatchObject({
+      spec: { values: { ipam: { mode: 'cluster-pool', operator: { clusterPoolIPv4PodCIDRList: [own] } } } },
+    });
+  });
+
+  it('the Kamaji provider has a version that its metadata lists, and is never pruned', () => {
+    const objects = platformLayers(rackWith({ profile: 'full' })).flatMap((layer) => layer.objects);
+    expect(objects.find(({ kind }) => kind === 'ControlPlaneProvider')).toMatchObject({
+      metadata: { annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' } },
+      spec: { version: 'v0.18.0' },
+    });
+  });
+
+  it('kube-state-metrics series keep the namespace and pod that they describe', () => {
+    expect(made('victoria-metrics', 'VMServiceScrape')).toHaveProperty('spec.endpoints.0.honorLabels', true);
+  });
+
+  it('Grafana has a volume, unless it may start before storage is ready', () => {
+    const objects = platformLayers(rackWith({ profile: 'distro' })).flatMap((layer) => layer.objects);
+    expect(objects.find(({ kind }) => kind === 'Grafana')).toHaveProperty(
+      'spec.deployment.spec.template.spec.volumes.0.persistentVolumeClaim.claimName',
+      'grafana-pvc',
+    );
+    expect(made('grafana', 'Grafana')).toHaveProperty('spec', {});
+  });
+
+  it("OnCall does not run the Redis operator's vulnerable default image", () => {
+    const image = 'redis:6.2.24-alpine';
+    expect(made('oncall', 'RedisFailover')).toMatchObject({ spec: { redis: { image }, sentinel: { image } } });
   });
 
   it('a git chart runs the image of its tag and is repackaged for each tag', () => {

@@ -5,6 +5,7 @@ import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/poo
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Pins, pinsOf } from '../charts/pins.ts';
 import { type ImageMirror, mirrorsForTenants } from './image-mirrors.ts';
+import { machineSubnets } from './machine-subnets.ts';
 
 /** All pools with the same name. */
 export interface PoolFacts extends Pick<PoolSpec, 'name' | 'kind'> {
@@ -23,6 +24,8 @@ export interface PlatformFacts {
   /** Pods and Services also have IPv6 addresses. */
   readonly isDualStack?: true;
   readonly serviceSubnet: string;
+  /** The pod and Service subnets, and those of the machines. */
+  readonly usedSubnets: readonly string[];
   /** Addresses of the control planes. */
   readonly controlPlanes: readonly string[];
   /** The number of machines that run workloads. */
@@ -87,6 +90,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     podSubnet: cluster.podSubnet,
     ...(cluster.podSubnet6 === undefined ? {} : { isDualStack: true }),
     serviceSubnet: cluster.serviceSubnet,
+    usedSubnets: [cluster.podSubnet, cluster.serviceSubnet, ...machineSubnets(spec)],
     controlPlanes: machines.filter(({ role }) => role === 'controlplane').map(({ address }) => address),
     nodes,
     // LINSTOR also runs satellites on control planes, whether or not they run workloads.

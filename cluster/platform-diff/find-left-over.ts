@@ -9,6 +9,9 @@ interface LeftOver {
   readonly change: 'remove' | 'leave';
 }
 
+/** The kinds that are rendered with pruning disabled. */
+const neverPruned = /^(Namespace|(Core|Bootstrap|ControlPlane|Infrastructure)Provider) /;
+
 /** Finds platform objects in the cluster that are not in these layers, and whether Flux would prune them. */
 export async function findLeftOver(
   layers: readonly Layer[],
@@ -40,7 +43,7 @@ function droppedFrom({ id, objects, manifest }: Layer, kustomization: KubeObject
   if (manifest !== undefined) return [];
   return appliedBy(kustomization)
     .filter((name) => objects.every((one) => nameOf(one) !== name))
-    .map((object) => ({ layer: id, object, change: object.startsWith('Namespace ') ? 'leave' : 'remove' }));
+    .map((object) => ({ layer: id, object, change: neverPruned.test(object) ? 'leave' : 'remove' }));
 }
 
 /** Flux formats each inventory entry as NAMESPACE_NAME_GROUP_KIND. */

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { allTemplateObjects } from '../../test/catalog/all-services.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
 import { renderTenant } from './render-tenant.ts';
+import { tenantPolicy } from './tenant-policy.ts';
 
 interface Selector {
   readonly matchLabels?: Readonly<Record<string, string>>;
@@ -77,6 +79,25 @@ describe('a tenant', () => {
       toEntities: ['kube-apiserver'],
       toPorts: [{ ports: [{ port: '6443', protocol: 'TCP' }] }],
     });
+  });
+
+  it('cannot reach the machines on their storage, VLAN or Kube-OVN addresses', () => {
+    const full = rackWith({ profile: 'full' });
+    const network = { vlans: [{ id: 30, address: '10.30.1.11/23' }] };
+    const machines = full.machines.map((one) => ({ ...one, network }));
+    const spec = { ...full, machines, storage: { ...full.storage, network: '10.40.0.0/24' } } as RackSpec;
+    expect(tenantPolicy('shop', spec)).toHaveProperty('spec.egress.4.toCIDRSet.0.except', [
+      '10.0.0.0/24',
+      '10.40.0.0/24',
+      '10.30.0.0/23',
+      '100.64.0.0/16',
+      '100.65.0.0/16',
+      '169.254.0.0/16',
+    ]);
+  });
+
+  it('is reachable through a Gateway', () => {
+    expect(digList(tenant('shop').policy, 'spec', 'ingress')).toContainEqual({ fromEntities: ['ingress'] });
   });
 
   it('lets its users view all objects of its services', () => {

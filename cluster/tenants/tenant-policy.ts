@@ -1,5 +1,9 @@
-import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { ciliumOwnSubnet } from '../catalog/cilium/kube-ovn-chaining.ts';
+import { joinSubnet } from '../catalog/kube-ovn/kube-ovn.ts';
+import { machineSubnets } from '../catalog/machine-subnets.ts';
+import { platformFacts } from '../catalog/platform-facts.ts';
+import { selectComponents } from '../catalog/select-components.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import { lineageOf, tenantNamespace } from './tenant-path.ts';
 
@@ -12,19 +16,20 @@ export const insideLabel = (path: string): string => `tenant.rackwright.dev/${pa
 const namespaceOfPod = 'k8s:io.kubernetes.pod.namespace';
 const labelOfNamespace = (label: string) => `k8s:io.cilium.k8s.namespace.labels.${label}`;
 
+const linkLocal = '169.254.0.0/16';
+
 const inNamespace = (name: string) => ({ matchLabels: { [namespaceOfPod]: name } });
 const ports = (...wanted: readonly (readonly [port: number, protocol: 'TCP' | 'UDP'])[]) => [
   { ports: wanted.map(([port, protocol]) => ({ port: String(port), protocol })) },
 ];
 
 /**
- * The network policy of a tenant. Ingress: from itself, its ancestors and the platform. Egress: to itself, its
+ * The network policy of a tenant. Ingress: from itself, its ancestors, the platform and Gateways. Egress: to itself, its
  * descendants, DNS, the Kubernetes API, S3, and the world except the machines and their BMCs. Everything else is
  * denied.
  */
-export function tenantPolicy(path: string, { network, machines }: RackSpec): KubeObject {
+export function tenantPolicy(path: string, spec: RackSpec): KubeObject {
   const namespace = tenantNamespace(path);
-  const controllers = machines.flatMap(({ bmc }) => (bmc === undefined ? [] : `${bmc.address}/32`));
   return {
     apiVersion: 'cilium.io/v2',
     kind: 'CiliumNetworkPolicy',
@@ -44,6 +49,8 @@ export function tenantPolicy(path: string, { network, machines }: RackSpec): Kub
             },
           ],
         },
+        // Cilium's Gateway API proxy has this identity instead of a pod's.
+        { fromEntities: ['ingress'] },
       ],
       egress: [
         { toEndpoints: [{ matchExpressions: [{ key: labelOfNamespace(insideLabel(path)), operator: 'Exists' }] }] },
@@ -54,15 +61,16 @@ export function tenantPolicy(path: string, { network, machines }: RackSpec): Kub
         // Only this port, because Talos and etcd listen on the same machines.
         { toEntities: ['kube-apiserver'], toPorts: ports([6443, 'TCP']) },
         { toEndpoints: [inNamespace('seaweedfs')], toPorts: ports([8333, 'TCP']) },
-        {
-          toCIDRSet: [
-            {
-              cidr: '0.0.0.0/0',
-              except: [...new Set([...subnetsOf({ network }).map(({ subnet }) => subnet), ...controllers])],
-            },
-          ],
-        },
+        { toCIDRSet: [{ cidr: '0.0.0.0/0', except: blockedRanges(spec) }] },
       ],
     },
   };
+}
+
+/** Cilium recognizes a node only by its Kubernetes address. Its other addresses would count as the internet. */
+function blockedRanges(spec: RackSpec): readonly string[] {
+  const { has, usedSubnets } = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
+  const bmcs = spec.machines.flatMap(({ bmc }) => (bmc === undefined ? [] : `${bmc.address}/32`));
+  const overlay = has('kube-ovn') ? [joinSubnet, ciliumOwnSubnet(usedSubnets)] : [];
+  return [...new Set([...machineSubnets(spec), ...bmcs, ...overlay, linkLocal])];
 }

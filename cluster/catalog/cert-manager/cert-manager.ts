@@ -1,4 +1,5 @@
 import type { Component } from '../component.ts';
+import { memoryBounds } from '../memory-bounds.ts';
 
 /** The ClusterIssuer that issues the webhook certificates of other components. */
 export const selfSigned = { name: 'selfsigned', kind: 'ClusterIssuer' };
@@ -18,7 +19,9 @@ export const certManager: Component = {
   values: () => ({
     crds: { enabled: true, keep: true },
     // The chart's default is also the kubelet's port, so a Service that routes to a node would reach the kubelet.
-    webhook: { securePort: 10260 },
+    webhook: { securePort: 10260, resources: memoryBounds('32Mi', '512Mi') },
+    resources: memoryBounds('64Mi', '2Gi'),
+    cainjector: { resources: memoryBounds('64Mi', '2Gi') },
   }),
   config: () => [
     {

@@ -1,4 +1,5 @@
 import type { Chart, Component } from '../component.ts';
+import { memoryBounds } from '../memory-bounds.ts';
 import { chainedConfig, chainedValues } from './kube-ovn-chaining.ts';
 
 /** KubePrism, the API server load balancer on every Talos node. Services are not routed until Cilium runs. */
@@ -19,7 +20,7 @@ export const cilium: Component = {
   chart: ciliumChart,
   // Talos admits privileged pods in kube-system, and the Cilium tools expect it there.
   namespace: { name: 'kube-system' },
-  values: ({ replicas, has, isDualStack }) => ({
+  values: ({ replicas, has, isDualStack, usedSubnets }) => ({
     ...kubePrism,
     kubeProxyReplacement: true,
     // VM traffic bypasses the sockets of its pod. Without this, VMs cannot reach any Service, including DNS.
@@ -47,13 +48,18 @@ export const cilium: Component = {
         cleanCiliumState: ['NET_ADMIN', 'SYS_ADMIN', 'SYS_RESOURCE'],
       },
     },
-    operator: { replicas: replicas(2) },
+    // Cilium reads its ConfigMap only at startup, so a changed setting must restart the pods.
+    rollOutCiliumPods: true,
+    resources: memoryBounds('256Mi', '4Gi'),
+    initResources: memoryBounds('32Mi', '512Mi'),
+    operator: { replicas: replicas(2), rollOutPods: true, resources: memoryBounds('64Mi', '1Gi') },
+    envoy: { rollOutPods: true, resources: memoryBounds('64Mi', '2Gi') },
     hubble: { enabled: false },
     // Read when the operator starts, so the Gateway API CRDs must exist by then.
     gatewayAPI: { enabled: has('gateway-api') },
     // Otherwise Cilium renames the CNI config of Multus. When chained behind Kube-OVN it touches no CNI config.
     ...(has('multus') ? { cni: { exclusive: false } } : {}),
-    ...(has('kube-ovn') ? chainedValues : {}),
+    ...(has('kube-ovn') ? chainedValues(usedSubnets) : {}),
   }),
   objects: ({ has }) => (has('kube-ovn') ? [chainedConfig] : []),
   after: ['gateway-api'],

@@ -12,7 +12,8 @@ const providersOf = ({ has }: PlatformFacts) =>
     { kind: 'Core', name: 'cluster-api', version },
     { kind: 'Bootstrap', name: 'kubeadm', version },
     { kind: 'Bootstrap', name: 'talos', version: 'v0.6.12' },
-    ...(has('kamaji') ? [{ kind: 'ControlPlane', name: 'kamaji', version: 'v0.19.0' }] : []),
+    // The tag v0.19.0 has the metadata of v0.18.0, and the operator refuses a version that its metadata does not list.
+    ...(has('kamaji') ? [{ kind: 'ControlPlane', name: 'kamaji', version: 'v0.18.0' }] : []),
     ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: 'v0.1.10' }] : []),
   ].map((one) => ({ ...one, artifact: `provider-${one.name}:${one.version}` }));
 
@@ -22,7 +23,8 @@ function providerObjects(facts: PlatformFacts): KubeObject[] {
   return providersOf(facts).map(({ kind, name, version, artifact }) => ({
     apiVersion: 'operator.cluster.x-k8s.io/v1alpha2',
     kind: `${kind}Provider`,
-    metadata: { name, namespace },
+    // Kamaji and KubeVirt keep running when they are removed from the platform, and their clusters need the providers.
+    metadata: { name, namespace, annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' } },
     spec: {
       version,
       ...(registry === undefined ? {} : { fetchConfig: { oci: `${registry}/${artifact}` } }),
@@ -58,7 +60,7 @@ export const clusterApi: Component = {
     `registry.k8s.io/cluster-api/cluster-api-controller:${version}`,
     `registry.k8s.io/cluster-api/kubeadm-bootstrap-controller:${version}`,
     'ghcr.io/siderolabs/cluster-api-talos-controller:v0.6.12',
-    'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.19.0',
+    'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.18.0',
     'quay.io/capk/capk-manager:v0.1.10',
   ],
   isKept: true,

@@ -7,6 +7,8 @@ export const etcdOperator: Component = {
   license: 'Apache-2.0',
   chart: { repository: 'oci://ghcr.io/cozystack/charts', name: 'etcd-operator', version: '0.5.4' },
   namespace: { name: 'etcd-operator' },
+  // It uses about 250Mi, and the chart's limit is 128Mi.
+  values: () => ({ manager: { resources: { limits: { memory: '512Mi' } } } }),
   needs: ['cert-manager'],
   after: ['vertical-pod-autoscaler'],
   images: ['ghcr.io/cozystack/etcd-operator:v0.5.4', 'ghcr.io/kube-rbac-proxy/kube-rbac-proxy:v0.22.0'],

@@ -13,6 +13,8 @@ export const fluentBit: Component = {
   },
   namespace: { name: 'fluent-bit', privileged: true },
   values: ({ dnsDomain }) => ({
+    // Also collects logs on control planes that run no workloads.
+    tolerations: [{ operator: 'Exists' }],
     config: {
       outputs: [
         '[OUTPUT]',
@@ -20,7 +22,7 @@ export const fluentBit: Component = {
         '    Match kube.*',
         `    Host loki-gateway.loki.svc.${dnsDomain}`,
         '    Port 80',
-        '    Labels job=fluent-bit',
+        "    Labels job=fluent-bit, namespace=$kubernetes['namespace_name'], pod=$kubernetes['pod_name'], container=$kubernetes['container_name']",
         '    Auto_Kubernetes_Labels On',
         '',
       ].join('\n'),

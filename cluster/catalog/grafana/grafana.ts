@@ -15,6 +15,23 @@ const datasource = (type: string, url: string): KubeObject => ({
   spec: { instanceSelector: { matchLabels: labels }, datasource: { name: type, type, url, access: 'proxy' } },
 });
 
+/** Stores users and dashboards on a volume. The operator names the claim, but does not mount it. */
+const withVolume = {
+  persistentVolumeClaim: { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '2Gi' } } } },
+  deployment: {
+    spec: {
+      // Only one node can mount the volume.
+      strategy: { type: 'Recreate' },
+      template: {
+        spec: {
+          securityContext: { fsGroup: 10_001 },
+          volumes: [{ name: 'grafana-data', persistentVolumeClaim: { claimName: 'grafana-pvc' } }],
+        },
+      },
+    },
+  },
+};
+
 export const grafana: Component = {
   id: 'grafana',
   title: 'Grafana',
@@ -24,7 +41,13 @@ export const grafana: Component = {
   chart: { repository: 'oci://ghcr.io/grafana/helm-charts', name: 'grafana-operator', version: 'v5.13.0' },
   namespace: { name: namespace },
   config: ({ has, dnsDomain }) => [
-    { apiVersion, kind: 'Grafana', metadata: { name: 'grafana', namespace, labels }, spec: {} },
+    {
+      apiVersion,
+      kind: 'Grafana',
+      metadata: { name: 'grafana', namespace, labels },
+      // Both data sources wait for storage. Without them, Grafana must be able to start before any pool exists.
+      spec: has('victoria-metrics') || has('loki') ? withVolume : {},
+    },
     ...(has('victoria-metrics') ? [datasource('prometheus', metricsUrl(dnsDomain))] : []),
     ...(has('loki') ? [datasource('loki', logsUrl(dnsDomain))] : []),
   ],

@@ -2,7 +2,7 @@ import { parseIpv4Subnet, renderIpv4 } from '../../../core/values/ipv4.ts';
 import type { Component } from '../component.ts';
 
 /** The subnet that connects nodes to pods. */
-const joinSubnet = '100.64.0.0/16';
+export const joinSubnet = '100.64.0.0/16';
 
 export const kubeOvn: Component = {
   id: 'kube-ovn',

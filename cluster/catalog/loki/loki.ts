@@ -1,4 +1,5 @@
 import type { Component } from '../component.ts';
+import { memoryBounds } from '../memory-bounds.ts';
 
 const namespace = 'loki';
 
@@ -8,7 +9,7 @@ export const logsUrl = (dnsDomain: string): string => `http://loki-gateway.${nam
 export const loki: Component = {
   id: 'loki',
   title: 'Loki',
-  purpose: 'stores pod logs',
+  purpose: 'stores pod logs for 14 days',
   license: 'AGPL-3.0-only',
   chart: {
     repository: 'oci://ghcr.io/grafana-community/helm-charts',
@@ -20,7 +21,8 @@ export const loki: Component = {
   values: ({ dnsDomain }) => ({
     deploymentMode: 'Monolithic',
     // One replica on a replicated volume. More would need an object store.
-    singleBinary: { replicas: 1, persistence: { size: '20Gi' } },
+    singleBinary: { replicas: 1, persistence: { size: '20Gi' }, resources: memoryBounds('256Mi', '4Gi') },
+    sidecar: { resources: memoryBounds('64Mi', '512Mi') },
     read: { replicas: 0 },
     write: { replicas: 0 },
     backend: { replicas: 0 },
@@ -28,6 +30,13 @@ export const loki: Component = {
     loki: {
       auth_enabled: false,
       commonConfig: { replication_factor: 1 },
+      // The retention period has no effect unless the compactor enforces it.
+      limits_config: {
+        retention_period: '336h',
+        // Fluent Bit sends every pod label besides its own, and Loki rejects streams with more than 15 by default.
+        max_label_names_per_series: 40,
+      },
+      compactor: { retention_enabled: true, delete_request_store: 'filesystem' },
       storage: { type: 'filesystem' },
       schemaConfig: {
         configs: [

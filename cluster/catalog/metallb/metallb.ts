@@ -1,4 +1,5 @@
 import type { Component } from '../component.ts';
+import { memoryBounds } from '../memory-bounds.ts';
 
 const namespace = 'metallb-system';
 
@@ -18,7 +19,8 @@ export const metallb: Component = {
     // Only needed for BGP.
     frrk8s: { enabled: false },
     // Talos labels control planes as excluded from load balancers, but a small rack has no other nodes.
-    speaker: { ignoreExcludeLB: true },
+    speaker: { ignoreExcludeLB: true, resources: memoryBounds('64Mi', '1Gi') },
+    controller: { resources: memoryBounds('64Mi', '1Gi') },
   }),
   config: ({ serviceAddresses }) =>
     serviceAddresses.length === 0
@@ -39,4 +41,5 @@ export const metallb: Component = {
         ],
   needs: ['network'],
   images: ['quay.io/metallb/controller:v0.16.1', 'quay.io/metallb/speaker:v0.16.1'],
+  isKept: true,
 };

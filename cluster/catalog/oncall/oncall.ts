@@ -1,4 +1,5 @@
 import type { Component } from '../component.ts';
+import { redisImage } from '../redis-operator/redis-image.ts';
 
 const namespace = 'oncall';
 /** The operator must create this Secret, because secrets cannot be stored in the repository. */
@@ -59,13 +60,17 @@ export const oncall: Component = {
       apiVersion: 'databases.spotahome.com/v1',
       kind: 'RedisFailover',
       metadata: { name: 'oncall', namespace },
-      spec: { sentinel: { replicas: voters }, redis: { replicas: replicas(2) }, auth: { secretPath: secret } },
+      spec: {
+        sentinel: { replicas: voters, image: redisImage },
+        redis: { replicas: replicas(2), image: redisImage },
+        auth: { secretPath: secret },
+      },
     },
   ],
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
   watches: [{ apiVersion: 'v1', kind: 'Secret', name: secret, namespace }],
   needs: ['grafana', 'postgres-operator', 'redis-operator', 'storage'],
-  images: ['grafana/oncall:v1.16.5'],
+  images: ['grafana/oncall:v1.16.5', redisImage],
   minutes: 20,
   isKept: true,
 };

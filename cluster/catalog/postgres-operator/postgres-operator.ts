@@ -8,11 +8,11 @@ export const postgresOperator: Component = {
   chart: {
     repository: 'https://cloudnative-pg.github.io/charts',
     name: 'cloudnative-pg',
-    version: '0.27.1',
-    digest: '67d7189f93219d355630ff7690169121cf606e67ac84abe05c53f88788de9d49',
+    version: '0.29.0',
+    digest: '668e065ff53508d58238788fd35b355a925060843629a951df0e6a9362e6d32f',
   },
   namespace: { name: 'cnpg-system' },
   needs: ['cert-manager'],
-  images: ['ghcr.io/cloudnative-pg/cloudnative-pg:1.28.1'],
+  images: ['ghcr.io/cloudnative-pg/cloudnative-pg:1.30.0'],
   isKept: true,
 };

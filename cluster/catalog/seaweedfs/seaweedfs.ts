@@ -1,7 +1,10 @@
 import type { Component } from '../component.ts';
+import { memoryBounds } from '../memory-bounds.ts';
 
 /** A claim on a replicated volume. */
 const onVolume = (size: string) => ({ type: 'persistentVolumeClaim', size, storageClass: 'replicated' });
+
+const resources = memoryBounds('128Mi', '4Gi');
 
 export const seaweedfs: Component = {
   id: 'seaweedfs',
@@ -19,12 +22,12 @@ export const seaweedfs: Component = {
   values: ({ voters, replicas, has, dnsDomain }) => ({
     fullnameOverride: 'seaweedfs',
     global: { seaweedfs: { enableSecurity: true } },
-    master: { replicas: voters, data: onVolume('1Gi'), logs: { type: '' } },
-    volume: { replicas: replicas(2), dataDirs: [{ name: 'data', maxVolumes: 0, ...onVolume('50Gi') }] },
+    master: { replicas: voters, data: onVolume('1Gi'), resources, logs: { type: '' } },
+    volume: { replicas: replicas(2), dataDirs: [{ name: 'data', maxVolumes: 0, ...onVolume('50Gi') }], resources },
     // One replica: the filer keeps the file metadata in an embedded database that two replicas could not share.
-    filer: { replicas: 1, data: onVolume('5Gi'), logs: { type: '' } },
+    filer: { replicas: 1, data: onVolume('5Gi'), resources, logs: { type: '' } },
     // No `enableAuth`: with static credentials it would ignore the keys that are created for buckets.
-    s3: { enabled: true, replicas: replicas(2), logs: { type: '' } },
+    s3: { enabled: true, replicas: replicas(2), resources, logs: { type: '' } },
     // The chart's default endpoint uses HTTPS on port 443, where nothing listens.
     cosi: { enabled: has('objectstorage-controller'), endpoint: `http://seaweedfs-s3.seaweedfs.svc.${dnsDomain}:8333` },
   }),

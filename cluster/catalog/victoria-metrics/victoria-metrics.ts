@@ -58,8 +58,8 @@ export const victoriaMetrics: Component = {
             },
           ],
         },
-        // The port names of the two exporters.
-        endpoints: [{ port: 'http' }, { port: 'metrics' }],
+        // The port names of the two exporters. kube-state-metrics labels each series with the object that it describes.
+        endpoints: [{ port: 'http', honorLabels: true }, { port: 'metrics' }],
       },
     },
   ],

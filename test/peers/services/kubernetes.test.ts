@@ -43,6 +43,16 @@ describe('a tenant cluster', () => {
     expect(JSON.stringify(find(own, 'KubevirtMachineTemplate'))).toContain('container-disk:v1.33.5"');
   });
 
+  it('removes the kubelet settings that workers older than 1.35 reject', async () => {
+    expect(dig(find((await orderedWith({})).own, 'KamajiControlPlane'), 'spec', 'kubelet')).toEqual({
+      cgroupfs: 'systemd',
+      configurationJSONPatches: [
+        { op: 'remove', path: '/crashLoopBackOff' },
+        { op: 'remove', path: '/imagePullCredentialsVerificationPolicy' },
+      ],
+    });
+  });
+
   it('gets a new machine template when its workers change, because templates are immutable', async () => {
     const [small, large] = [await orderedWith({}), await orderedWith({ type: 'u1.large' })];
     const name = find(large.own, 'KubevirtMachineTemplate')?.metadata.name;

@@ -38,6 +38,8 @@ export const mariadb = defineService({
           passwordSecretKeyRef: passwordIn(`${name}-app`),
           storage: { size: values.size, storageClassName: values.volumes },
           resources: podResources(values),
+          // The default allows about 40 seconds. A server that is killed while it initializes never gets its password.
+          startupProbe: { failureThreshold: 30 },
           affinity: { antiAffinityEnabled: true },
         },
       },

@@ -1,10 +1,9 @@
+import { redisImage as image } from '../../../catalog/redis-operator/redis-image.ts';
 import { unquoted } from '../../chart/template-text.ts';
 import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
-
-const image = 'redis:6.2.6-alpine';
 
 export const redis = defineService({
   id: 'redis',

@@ -17,6 +17,15 @@ export const controlPlaneReady = { ...controlPlane, field: 'status.ready', is: t
 /** The labels that Kamaji puts on control plane pods. */
 export const controlPlanePods = (name: string) => ({ 'kamaji.clastix.io/name': name });
 
+/**
+ * Kamaji publishes the kubelet defaults of Kubernetes 1.35 for every version. Older kubelets exit on these two fields,
+ * because their feature gates are off.
+ */
+const kubeletPatches = ['crashLoopBackOff', 'imagePullCredentialsVerificationPolicy'].map((field) => ({
+  op: 'remove',
+  path: `/${field}`,
+}));
+
 /** A cluster whose control plane runs as pods in the host cluster, with its own address. */
 export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
   const { name, namespace, values, dataStore } = wish;
@@ -42,6 +51,11 @@ export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
         version: '{{ trimPrefix "v" .Values.version }}',
         dataStoreName: dataStore,
         addons: { coreDNS: {}, kubeProxy: {}, konnectivity: {} },
+        kubelet: {
+          // The CRD defaults this only when `kubelet` is absent.
+          cgroupfs: 'systemd',
+          configurationJSONPatches: kubeletPatches,
+        },
         apiServer: { resources: { requests: { cpu: '100m', memory: '512Mi' } } },
         deployment: {
           topologySpreadConstraints: [
