@@ -14,6 +14,7 @@ export { cozystackProblems } from './cozystack/cozystack-problems.ts';
 export { formatLayerStatus, type LayerState } from './delivery/evaluate-platform.ts';
 export type { InstanceFolder } from './delivery/instance-files.ts';
 export { type Layer, layersWithoutVolumes, platformLayers } from './delivery/layers.ts';
+export { refuseNetworkChange } from './delivery/network-change.ts';
 export { type Artifact, platformArtifacts } from './delivery/platform-artifacts.ts';
 export { readLayer } from './delivery/read-layer.ts';
 export { readObjects, referenceTo } from './delivery/read-objects.ts';

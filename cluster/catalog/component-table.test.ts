@@ -38,7 +38,7 @@ it('matches the table in docs/platform.md', async () => {
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
   const text = readFileSync(page, 'utf8').replace(
-    /( writes it anew\. -->\n)[^]*(\n<!-- components end -->)/,
+    /( regenerates it\. -->\n)[^]*(\n<!-- components end -->)/,
     (_, before: string, after: string) => `${before}\n${table}\n${after}`,
   );
   await expect(text).toMatchFileSnapshot(page.pathname);

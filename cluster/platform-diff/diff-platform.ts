@@ -2,9 +2,11 @@ import { Fault } from '../../core/fault.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { cozystackPackage, isCozystack } from '../cozystack/cozystack-package.ts';
 import { layersWithoutVolumes, platformLayers } from '../delivery/layers.ts';
+import { changesNetwork, networkChangeReason } from '../delivery/network-change.ts';
 import { kustomizationOf } from '../delivery/render-tree.ts';
+import { fluxNamespace } from '../flux/flux-objects.ts';
 import { fieldManager, type KubeClient } from '../kube/kube-client.ts';
-import { type KubeObject, nameOf } from '../kube/kube-object.ts';
+import { dig, type KubeObject, nameOf } from '../kube/kube-object.ts';
 import { serviceChartSource, serviceCharts } from '../services/chart/service-charts.ts';
 import { diffFields, type FieldDifference } from './diff-fields.ts';
 import { findLeftOver } from './find-left-over.ts';
@@ -13,7 +15,7 @@ import { findLeftOver } from './find-left-over.ts';
 export interface PlatformDifference extends Partial<FieldDifference> {
   readonly layer: string;
   readonly object: string;
-  /** `refuse`: the API server would reject the change. `leave`: no longer wanted, but not pruned. */
+  /** `refuse`: the API server or Rackwright would reject the change. `leave`: no longer wanted, but not pruned. */
   readonly change: 'add' | 'change' | 'refuse' | 'remove' | 'leave';
   readonly why?: string;
 }
@@ -37,7 +39,18 @@ export async function diffPlatform(spec: RackSpec, client: Client): Promise<read
   for (const chart of serviceCharts(spec)) {
     found.push(...(await diffObject('services', serviceChartSource(chart, spec), manager, client)));
   }
-  return [...found, ...(await findLeftOver(layers, client))];
+  return [...(await diffNetwork(spec, client)), ...found, ...(await findLeftOver(layers, client))];
+}
+
+async function diffNetwork(spec: RackSpec, client: Client): Promise<PlatformDifference[]> {
+  const releases = await client.list('helm.toolkit.fluxcd.io/v2', 'HelmRelease', fluxNamespace);
+  const cilium = releases.find(({ metadata }) => metadata.name === 'cilium');
+  if (cilium === undefined) return [];
+  // The release of Kube-OVN outlives its layer and is created after Cilium's, so Cilium's values show the mode.
+  const isChained = dig(cilium, 'spec', 'values', 'cni', 'chainingTarget') === 'kube-ovn';
+  const wanted = platformLayers(spec).map(({ id }) => id);
+  if (!changesNetwork(isChained ? ['cilium', 'kube-ovn'] : ['cilium'], wanted)) return [];
+  return [{ layer: 'kube-ovn', object: nameOf(cilium), change: 'refuse', why: networkChangeReason }];
 }
 
 async function diffObject(

@@ -49,11 +49,11 @@ export const exposeWithLoadBalancer = (opened: ExposedPods, outsidePort = opened
   openToWorld(opened),
 ];
 
-/** Says how to find that address, as a phrase that follows "Reached". */
+/** Says how to find that address, as a phrase that follows "Connect". */
 export const describeExternalAddress = ({
   name,
   namespace,
 }: {
   readonly name: string;
   readonly namespace: string;
-}): string => `at the EXTERNAL-IP that \`kubectl -n ${namespace} get service ${name}\` tells`;
+}): string => `at the EXTERNAL-IP shown by \`kubectl -n ${namespace} get service ${name}\``;

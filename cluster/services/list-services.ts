@@ -1,7 +1,7 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { platformFacts } from '../catalog/platform-facts.ts';
 import { selectComponents } from '../catalog/select-components.ts';
-import { rulesOf } from './service-kind.ts';
+import { lacksAddressPool, rulesOf } from './service-kind.ts';
 import { serviceKinds } from './service-kinds.ts';
 import { readValues } from './values/read-values.ts';
 
@@ -16,7 +16,7 @@ export interface OfferedService {
     readonly allowed: string;
   }[];
   readonly needs: readonly string[];
-  /** Required components that the platform does not include. */
+  /** Required components that the platform does not include, and required rack file keys that are not set. */
   readonly missing: readonly string[];
 }
 
@@ -30,6 +30,7 @@ export function listServices(spec: RackSpec): readonly OfferedService[] {
       ...(standards[name] === undefined ? {} : { standard: standards[name] }),
       allowed: allowed(facts),
     }));
-    return { kind: id, purpose, values, needs, missing: needs.filter((one) => !facts.has(one)) };
+    const keys = lacksAddressPool(kind, facts) ? ['platform.serviceAddresses'] : [];
+    return { kind: id, purpose, values, needs, missing: [...needs.filter((one) => !facts.has(one)), ...keys] };
   });
 }

@@ -6,7 +6,7 @@ import { type InstanceProblem, invalidInstance, problemUnless } from '../deliver
 import { requiredLayers } from '../delivery/required-layers.ts';
 import { isTenantPath, tenantFolder, tenantNamespace, tenantPathForm } from '../tenants/tenant-path.ts';
 import { serviceRelease } from './chart/service-release.ts';
-import { rulesOf, type ServiceKind } from './service-kind.ts';
+import { lacksAddressPool, rulesOf, type ServiceKind } from './service-kind.ts';
 import { serviceKinds } from './service-kinds.ts';
 import { readValues } from './values/read-values.ts';
 
@@ -38,6 +38,7 @@ export function renderServiceInstance(request: ServiceRequest, spec: RackSpec): 
     ...unknownValues(kind, request.values),
     ...problems,
     ...before.problems,
+    ...problemUnless(!lacksAddressPool(kind, facts), 'platform.serviceAddresses', () => noAddressPool),
   ];
   if (all.length > 0) throw invalidInstance({ what, problems: all });
 
@@ -45,11 +46,12 @@ export function renderServiceInstance(request: ServiceRequest, spec: RackSpec): 
   const instance = { name: `${kind.id}-${name}`, namespace, values, facts };
   const secret = kind.secret?.(instance);
   const remarks = [
-    `Reached ${kind.access(instance)}.`,
+    `Connect ${kind.access(instance)}.`,
+    ...(kind.blocksDrains?.(instance) ? [drainWarning] : []),
     ...(secret === undefined
       ? []
       : [
-          'It waits for its password, which belongs in no repository:',
+          'The service starts once its password Secret exists. Create it, and do not commit it:',
           `kubectl -n ${namespace} create secret generic ${secret} --from-literal=password="$(openssl rand -hex 24)"`,
         ]),
   ];
@@ -68,6 +70,11 @@ export function renderServiceInstance(request: ServiceRequest, spec: RackSpec): 
   const folder = `tenants/${tenant}/${instance.name}`;
   return { folder, files: instanceFiles(unit, folder, remarks, spec, first), within: tenantFolder(tenant), remarks };
 }
+
+const noAddressPool = 'is empty, but this service needs an external address; allowed: a range in network.subnet';
+
+const drainWarning =
+  'Warning: with a single replica, its PodDisruptionBudget blocks node drains. Delete that pod when an upgrade waits for it.';
 
 const nameForm = 'at most 20 lower-case letters, digits and dashes, starting with a letter and not ending with a dash';
 

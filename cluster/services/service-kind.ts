@@ -36,8 +36,10 @@ export interface ServiceKind<Value extends string = string> extends ServiceChart
   readonly first?: ServiceChart;
   /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
-  /** How to connect, as a phrase that follows "Reached". */
+  /** How to connect, as a phrase that follows "Connect". */
   access(order: ServiceInstance<Value>): string;
+  /** Whether its operator creates a PodDisruptionBudget that allows no disruption with these values. */
+  blocksDrains?(order: ServiceInstance<Value>): boolean;
   /** A Secret that the operator must create, with the key `password`. */
   secret?(order: ServiceInstance<Value>): string;
 }
@@ -52,6 +54,10 @@ export interface ServiceInstance<Value extends string = string> {
 
 /** Type-checks that a kind reads only the values that it declares. */
 export const defineService = <Value extends string>(kind: ServiceKind<Value>): ServiceKind => kind;
+
+/** Whether a kind needs a LoadBalancer address that the rack has no pool for. */
+export const lacksAddressPool = ({ needs }: ServiceKind, { serviceAddresses }: PlatformFacts): boolean =>
+  needs.includes('metallb') && serviceAddresses.length === 0;
 
 /** All value rules of a kind, including those of its prerequisite. */
 export const rulesOf = ({ values, first }: ServiceKind): ServiceChart['values'] => ({ ...values, ...first?.values });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allServiceObjects, allTemplateObjects } from '../../test/catalog/all-services.ts';
+import { allServiceObjects, allTemplateObjects, serviceAddresses } from '../../test/catalog/all-services.ts';
 import { chartFacts } from '../../test/catalog/chart-facts.ts';
 import { crdProblems } from '../../test/catalog/crd-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
@@ -7,7 +7,7 @@ import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { serviceKinds } from './service-kinds.ts';
 
-const everything = { with: catalog.map(({ id }) => id) };
+const everything = { with: catalog.map(({ id }) => id), serviceAddresses };
 const of = (objects: readonly KubeObject[], kind: string) => objects.filter((one) => one.kind === kind);
 
 /** Built-in Kubernetes kinds. */

@@ -18,7 +18,7 @@ it('matches the table in docs/services.md for three nodes', async () => {
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
   const text = readFileSync(page, 'utf8').replace(
-    /( writes it anew\. -->\n)[^]*(\n<!-- services end -->)/,
+    /( regenerates it\. -->\n)[^]*(\n<!-- services end -->)/,
     (_, before: string, after: string) => `${before}\n${table}\n${after}`,
   );
   await expect(text).toMatchFileSnapshot(page.pathname);

@@ -51,7 +51,7 @@ export function renderTenant(request: TenantRequest, spec: RackSpec): InstanceFo
   const objects = [...namespaceObjects(path, request), tenantPolicy(path, spec), ...tenantRoles(path)];
   const folder = tenantFolder(path);
   const remarks = [
-    `Order for it with --tenant ${path}. Who is in the group ${namespace}:view or ${namespace}:use gets in.`,
+    `Add services with --tenant ${path}. The groups ${namespace}:view and ${namespace}:use have access.`,
   ];
   return {
     folder,

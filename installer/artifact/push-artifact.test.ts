@@ -14,14 +14,14 @@ const wish = {
 };
 
 /** Pushes to a registry that accepts everything and stores nothing. */
-function pushTo({ challenge = 'Basic', location = '/upload', holds = '' }) {
+function pushTo({ challenge = 'Basic', location = '/upload', holds = '', options = {} }) {
   const calls: HttpDownloadCall[] = [];
   const open: OpenHttp = async (call) => {
     const statuses = { GET: holds === '' ? 404 : 200, HEAD: 405, POST: 202, PUT: 201, DELETE: 405 };
     const status = calls.push(call) === 1 ? 401 : statuses[call.method];
     return { status, headers: { 'www-authenticate': challenge, location }, body: Readable.from([Buffer.from(holds)]) };
   };
-  return { calls, pushed: pushArtifact(artifact, wish, open, new AbortController().signal) };
+  return { calls, pushed: pushArtifact(artifact, { ...wish, ...options }, open, new AbortController().signal) };
 }
 
 describe('pushArtifact', () => {
@@ -33,6 +33,17 @@ describe('pushArtifact', () => {
     const { pushed, calls } = pushTo({ holds: '{"config":{"digest":"sha256:1"}}' });
     await expect(pushed).rejects.toMatchObject({ code: 'installer/push-takes-away' });
     expect(calls.filter(({ method }) => method !== 'GET')).toEqual([]);
+  });
+
+  it('does not remove Kube-OVN, even with prune, unless the network may be replaced', async () => {
+    const paths = ['cilium', 'kube-ovn'].map((id) => `lab/platform/${id}/kustomization.yaml`);
+    const holds = JSON.stringify({ config: { digest: 'sha256:1' }, paths });
+    const refused = pushTo({ holds, options: { prune: true } });
+    await expect(refused.pushed).rejects.toMatchObject({ code: 'cluster/network-change' });
+    expect(refused.calls.filter(({ method }) => method !== 'GET')).toEqual([]);
+    const allowed = pushTo({ holds, options: { prune: true, replaceNetwork: true } });
+    await allowed.pushed.catch(() => undefined);
+    expect(allowed.calls.map(({ method }) => method)).toContain('PUT');
   });
 
   it('sends no password without TLS', async () => {

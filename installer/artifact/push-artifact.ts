@@ -1,4 +1,4 @@
-import { digList, digText } from '../../cluster/index.ts';
+import { digList, digText, refuseNetworkChange } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { OpenHttp } from '../../core/ports.ts';
 import { anyManifest } from '../preflight/probes/probe-image.ts';
@@ -18,11 +18,13 @@ export interface PushOptions extends RegistryTarget {
   readonly tag: string;
   /** Allows removing files that the tag currently contains. */
   readonly prune: boolean;
+  /** Allows adding or removing Kube-OVN. */
+  readonly replaceNetwork?: boolean;
 }
 
 /**
  * Pushes the artifact under a tag (OCI distribution spec, "Push") and reads it back. Faults:
- * `installer/push-takes-away`, `installer/registry-refused`.
+ * `cluster/network-change`, `installer/push-takes-away`, `installer/registry-refused`.
  */
 export async function pushArtifact(
   artifact: OciArtifact,
@@ -36,9 +38,11 @@ export async function pushArtifact(
   const readTag = () => request({ method: 'GET', url, headers: { accept: anyManifest } }, [200, 404]);
   const before = await readTag();
   if (digestOf(before.bytes) === manifest.digest) return 'unchanged';
-  if (before.status === 200 && !options.prune) {
-    const lost = (await pathsIn(before.bytes, request)).filter((path) => !paths.includes(path));
-    if (lost.length > 0) throw pushRemovesFiles({ at: `${options.url}:${options.tag}`, lost });
+  if (before.status === 200) {
+    const published = await pathsIn(before.bytes, request);
+    if (!options.replaceNetwork) refuseNetworkChange(layersIn(published), layersIn(paths));
+    const lost = published.filter((path) => !paths.includes(path));
+    if (lost.length > 0 && !options.prune) throw pushRemovesFiles({ at: `${options.url}:${options.tag}`, lost });
   }
   for (const blob of [config, layer]) await pushBlob(blob, request);
   await request({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
@@ -48,6 +52,9 @@ export async function pushArtifact(
     why: `the push was accepted, but the tag ${options.tag} does not point to it`,
   });
 }
+
+const layersIn = (paths: readonly string[]): readonly string[] =>
+  paths.flatMap((path) => /(?:^|\/)platform\/([^/]+)\/kustomization\.yaml$/.exec(path)?.[1] ?? []);
 
 /** Uploads a blob in one request. */
 export async function pushBlob(

@@ -13,6 +13,9 @@ const outer = 'a'.repeat(11);
 const tenant = `${outer}-${'b'.repeat(12)}`;
 const name = `c${'-'.repeat(18)}d`;
 
+/** For racks whose services need an external address. */
+export const serviceAddresses = ['10.0.0.200-10.0.0.220'];
+
 /** The required values of each service kind. */
 export const requiredServiceValues = new Map([
   [

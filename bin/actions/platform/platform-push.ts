@@ -23,9 +23,14 @@ const noRegistry = defineFault<{ path: string }>('bin/no-registry', {
 export interface PushFlags {
   readonly from?: string;
   readonly prune: boolean;
+  readonly replaceNetwork?: boolean;
 }
 
-export const platformPush = (path: string, { from, prune }: PushFlags, world: World): Promise<ExitCode> =>
+export const platformPush = (
+  path: string,
+  { from, prune, replaceNetwork = false }: PushFlags,
+  world: World,
+): Promise<ExitCode> =>
   reportFaults(world, async () => {
     const { spec } = (await loadRack(path, {}, world)).rackFile;
     const { source } = spec.flux;
@@ -42,7 +47,7 @@ export const platformPush = (path: string, { from, prune }: PushFlags, world: Wo
     const login = await registryLogin(source.url, world);
     const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];
     await pushServiceCharts(spec, wish, world.openHttp, signal);
-    const is = await pushArtifact(artifact, wish, world.openHttp, signal);
+    const is = await pushArtifact(artifact, { ...wish, replaceNetwork }, world.openHttp, signal);
     printLines(world, [
       `${source.url}:${source.tag}@${artifact.manifest.digest}: ${plural(artifact.paths.length, 'file')}, ${is}.`,
     ]);

@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from 'node:path';
-import { chartsFolder, renderTree } from '../../../cluster/index.ts';
+import { chartsFolder, platformLayers, refuseNetworkChange, renderTree } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { plural } from '../../../core/values/plural.ts';
 import { warnIfNotInKustomization } from '../../session/kustomization-resources.ts';
@@ -11,9 +11,10 @@ import type { World } from '../../session/world.ts';
 
 export interface RenderFlags {
   readonly to?: string;
+  readonly replaceNetwork?: boolean;
 }
 
-export const platformRender = (path: string, { to }: RenderFlags, world: World): Promise<ExitCode> =>
+export const platformRender = (path: string, { to, replaceNetwork }: RenderFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
     const { files, workingDirectory, out } = world;
     const { spec } = (await loadRack(path, {}, world)).rackFile;
@@ -26,6 +27,15 @@ export const platformRender = (path: string, { to }: RenderFlags, world: World):
       return 0;
     }
     const root = resolve(workingDirectory, to);
+    if (!replaceNetwork) {
+      // Folders of removed layers stay on disk, so only this file says which layers are in use.
+      const published = (await files.readText(join(root, 'platform/layers.yaml'))) ?? '';
+      const before = [...published.matchAll(/^ {2}name: (\S+)/gm)].map(([, id = '']) => id);
+      refuseNetworkChange(
+        before,
+        platformLayers(spec).map(({ id }) => id),
+      );
+    }
     for (const { path: name, text } of tree) {
       const file = join(root, name);
       await files.makeDirectory(dirname(file), 0o755);

@@ -92,3 +92,19 @@ it('refuses a rack file whose pin file is missing instead of falling back to tag
   expect(await runCli(['platform', 'render'], world)).toBe(4);
   expect(world.said.err).toContain('pins.yaml is missing');
 });
+
+it.each([
+  ['minimal', 'full', 'adds'],
+  ['full', 'minimal', 'removes'],
+])('refuses to render %s into %s without --replace-network', async (before, after, verb) => {
+  const world = await worldWith('', { profile: before });
+  const render = (...flags: string[]) => runCli(['platform', 'render', '--to', 'fleet', ...flags], world);
+  expect(await render()).toBe(0);
+  await world.files.writeAtomically('/work/rack.yaml', rackText({ platform: { profile: after } }), 0o644);
+  const written = [...world.files.contents];
+  expect(await render()).toBe(3);
+  expect(world.said.err).toContain(`${verb} kube-ovn`);
+  expect([...world.files.contents]).toEqual(written);
+  expect(await render('--replace-network')).toBe(0);
+  expect(await render()).toBe(0);
+});

@@ -15,6 +15,7 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
     .description('Render the platform manifests into the Flux repository (offline)')
     .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--to <directory>', 'local directory that corresponds to flux.source.path (default: print to stdout)')
+    .option('--replace-network', 'allow adding or removing Kube-OVN, which disconnects running pods', false)
     .action(async (path: string, flags: RenderFlags) => {
       const { platformRender } = await import('../../actions/platform/platform-render.ts');
       end(await platformRender(path, flags, world));
@@ -25,6 +26,7 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
     .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--from <directory>', 'directory of additional manifests to include, such as tenants and services')
     .option('--prune', 'push even if files from the last push are missing; Flux then deletes their resources', false)
+    .option('--replace-network', 'allow adding or removing Kube-OVN, which disconnects running pods', false)
     .action(async (path: string, flags: PushFlags) => {
       const { platformPush } = await import('../../actions/platform/platform-push.ts');
       end(await platformPush(path, flags, world));

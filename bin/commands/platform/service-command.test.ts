@@ -48,6 +48,12 @@ describe('rackwright service new', () => {
     expect(await world.files.readText(`${folder}/objects/objects.yaml`)).toContain('size: 20Gi\n');
   });
 
+  it('warns that a single Sentinel blocks drains', async () => {
+    await newTenant();
+    expect(await run('service new redis cache --tenant shop --out fleet/lab')).toBe(0);
+    expect(world.said.out).toContain('PodDisruptionBudget');
+  });
+
   it('never overwrites a file', async () => {
     await newTenant();
     await run('service new redis cache --tenant shop --out fleet/lab');
@@ -62,10 +68,11 @@ describe('rackwright service new', () => {
     [`postgres ${'a'.repeat(21)}`, /name: must be at most 20 /],
     ['postgres ../../etc', /name: must be/],
     ['oracle orders', /kind: unknown kind oracle; allowed: postgres, /],
-    ['postgres orders --set size=20', /--set size: must be an amount such as 10Gi/],
+    ['postgres orders --set size=20', /--set size: must be a quantity such as 10Gi/],
     ['postgres orders --set size=0Gi --set cpu=lots', /--set size: .*\n.*--set cpu: must be/],
     ['postgres orders --set replicas=3', /--set replicas: must be 1 or 2/],
     ['postgres orders --set constructor=1', /--set constructor: postgres has no such value; allowed: replicas, /],
+    ['balancer web --set targets=web:80', /platform\.serviceAddresses: is empty/],
     ['kafka events', /platform: does not include kafka-operator; allowed: kafka-operator under platform\.with/],
   ])('refuses %s, names the invalid argument and writes nothing', async (what, words) => {
     await newTenant();
@@ -90,6 +97,7 @@ describe('rackwright service new', () => {
   it('lists the available services and what the others are missing', async () => {
     expect(await run('service list')).toBe(0);
     expect(world.said.out).toMatch(/^postgres +replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi +none/m);
+    expect(world.said.out).toMatch(/^balancer .* platform\.serviceAddresses/m);
     expect(world.said.out).toMatch(/^vm +disk=\? key=\? type=u1\.medium +kubevirt-cdi/m);
   });
 });

@@ -5,6 +5,7 @@ import { type TreeFile, treeFile } from '../../delivery/tree-file.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { ServiceChart } from '../service-kind.ts';
 import { defaultValues, valuesSchema } from '../values/values-schema.ts';
+import { changeGuard } from './change-guard.ts';
 import { templateText } from './template-text.ts';
 
 /** A Helm chart generated for one rack. */
@@ -25,6 +26,7 @@ export function generateChart(chart: ServiceChart, facts: PlatformFacts): Genera
     values,
     facts,
   });
+  const guard = changeGuard(chart.values);
   const files = [
     treeFile(`${name}/values.yaml`, [], [defaultValues(chart.values, facts)]),
     { path: `${name}/values.schema.json`, text: `${JSON.stringify(valuesSchema(chart.values, facts), null, 2)}\n` },
@@ -32,6 +34,7 @@ export function generateChart(chart: ServiceChart, facts: PlatformFacts): Genera
       path: `${name}/templates/objects.yaml`,
       text: templateText(withPinnedImages(objects, facts.pins).map(withKeepPolicy)),
     },
+    ...(guard === undefined ? [] : [{ path: `${name}/templates/installed.yaml`, text: guard }]),
   ];
   const hash = createHash('sha256')
     .update(JSON.stringify([description, files]))

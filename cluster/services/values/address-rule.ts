@@ -18,10 +18,10 @@ export const host = (allowed: string): ValueRule => ({
 
 export const targets = matching(
   new RegExp(`^${hostForm}:${portForm}(,${hostForm}:${portForm})*$`),
-  'names or addresses with their ports, such as 203.0.113.7:443,203.0.113.8:443',
+  'a comma-separated list of HOST:PORT, such as 203.0.113.7:443,203.0.113.8:443',
 );
 
 export const webServer = matching(
   new RegExp(`^https?://${hostForm}(:${portForm})?$`),
-  'the address of a web server without a path, such as https://www.example.org',
+  'an HTTP or HTTPS URL without a path, such as https://www.example.org',
 );

@@ -8,15 +8,15 @@ export function amount(standard: string, least: `${number}${keyof typeof units}`
   const forms = Object.entries(units).map(([unit, size]) => `(${numbersFrom(Math.ceil(mebibytes / size))})${unit}`);
   return {
     standard: () => standard,
-    allowed: () => `an amount such as ${standard}, and not below ${least}`,
+    allowed: () => `a quantity such as ${standard}, at least ${least}`,
     schema: () => ({ type: 'string', pattern: `^(${forms.join('|')})$` }),
   };
 }
 
 /** A template expression: this value in Mi. */
-export function mebibytesOf(value: string): string {
+export function mebibytesOf(value: string, from = '.Values'): string {
   const sizes = Object.entries(units).map(([unit, size]) => `"${unit}" ${size}`);
-  return `(mul (regexFind "^[0-9]+" .Values.${value}) (get (dict ${sizes.join(' ')}) (trunc -2 .Values.${value})))`;
+  return `(mul (regexFind "^[0-9]+" ${from}.${value}) (get (dict ${sizes.join(' ')}) (trunc -2 ${from}.${value})))`;
 }
 
 /**

@@ -10,12 +10,16 @@ export interface ValueRule {
   readonly schema: (facts: PlatformFacts) => ValueSchema;
   /** The only allowed value when the earlier value `of` is 1. */
   readonly withSingle?: { readonly of: string; readonly is: string };
+  /** Limits how the value of an installed service may change. */
+  readonly change?: { readonly allows: 'none' | 'growth'; readonly reason: string };
+  /** The chart's default for instances that were created before this value existed, if it differs from `standard`. */
+  readonly legacyDefault?: string;
 }
 
 /** A CPU quantity in cores or millicores. */
 export const cpuRule = (standard: string): ValueRule => ({
   standard: () => standard,
-  allowed: () => 'a number of processors such as 2, or thousandths of one such as 500m',
+  allowed: () => 'a CPU quantity such as 2 or 500m',
   schema: () => ({
     type: ['string', 'integer'],
     pattern: /^([1-9]\d{0,3}|[1-9]\d{1,5}m)$/.source,
@@ -43,9 +47,10 @@ export const quorumReplicaCountRule: ValueRule = oneOf(
  */
 export const storageClassRule = (count: string): ValueRule => ({
   standard: () => 'local',
-  allowed: () => `replicated, or local where ${count} is more than 1`,
+  allowed: () => `replicated, or local if ${count} is greater than 1`,
   schema: () => ({ type: 'string', enum: ['local', 'replicated'] }),
   withSingle: { of: count, is: 'replicated' },
+  change: { allows: 'none', reason: 'a volume cannot change its StorageClass' },
 });
 
 export function oneOf(

@@ -33,6 +33,8 @@ export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
 export const defaultValues = (rules: Rules, facts: PlatformFacts): object =>
   Object.fromEntries(
     Object.entries(readValues(rules, new Map(), facts).values).flatMap(([key, text]) =>
-      rules[key] === undefined ? [] : [[key, typedValue(text, rules[key].schema(facts))] as const],
+      rules[key] === undefined
+        ? []
+        : [[key, typedValue(rules[key].legacyDefault ?? text, rules[key].schema(facts))] as const],
     ),
   );

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { dig, digList, digText, type KubeObject, platformArtifacts, referenceTo } from '../../../cluster/index.ts';
-import { allServiceObjects } from '../../catalog/all-services.ts';
+import { allServiceObjects, serviceAddresses } from '../../catalog/all-services.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
 import { fullRack, renderAllServices, renderReleases, serviceInstance } from './render-releases.ts';
@@ -12,7 +12,7 @@ beforeAll(async () => {
 const of = (objects: readonly KubeObject[], kind: string) => objects.filter((one) => one.kind === kind);
 
 describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (nodes) => {
-  const rack = rackWith({ profile: 'full' }, nodes);
+  const rack = rackWith({ profile: 'full', serviceAddresses }, nodes);
   let objects: readonly KubeObject[];
   beforeAll(async () => {
     objects = await renderAllServices(rack);
@@ -88,7 +88,7 @@ describe('unusual names', () => {
 
   it('in an image URL reach the disk unchanged', async () => {
     const image = 'https://[2001:db8::1]/a,b.img?c=%20&d=*#e';
-    expect(await renderReleases(serviceInstance('disk', { image }), fullRack)).toMatchObject([
+    expect(of(await renderReleases(serviceInstance('disk', { image }), fullRack), 'DataVolume')).toMatchObject([
       { spec: { source: { http: { url: image } } } },
     ]);
   });

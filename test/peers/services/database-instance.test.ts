@@ -47,7 +47,7 @@ async function deliver(source: FluxSource, nodes: number, edit = (text: string) 
 
 describe.concurrent('a database instance, with the real Flux controllers', { timeout: 1_200_000 }, () => {
   it.each(['git', 'a registry'])(
-    'installs from our chart in %s, rejects more replicas than the rack has nodes until it grows, and outlives its release',
+    'installs from our chart in %s, rejects more replicas than the rack has nodes until it grows, refuses to shrink, and outlives its release',
     async (from) => {
       const host = `127.0.0.1:${server.port}`;
       const source: FluxSource =
@@ -77,6 +77,17 @@ describe.concurrent('a database instance, with the real Flux controllers', { tim
       await deliver(source, 3, three);
       await cluster.fetchNow(source);
       await vi.waitFor(async () => expect(await database()).toHaveProperty('spec.instances', 3), soon);
+
+      const withSize = async (size: string) => {
+        await deliver(source, 3, (text) => three(text).replace('size: 10Gi', `size: ${size}`));
+        await cluster.fetchNow(source);
+      };
+      await withSize('9000Mi');
+      const refusal = 'size cannot change from 10Gi to 9000Mi: a volume cannot shrink';
+      await vi.waitFor(async () => expect(JSON.stringify(await release())).toContain(refusal), soon);
+      expect(await database()).toHaveProperty('spec.storage.size', '10Gi');
+      await withSize('1Ti');
+      await vi.waitFor(async () => expect(await database()).toHaveProperty('spec.storage.size', '1Ti'), soon);
 
       const uid = (await release())?.metadata.uid;
       await client.delete(...helmRelease, name, namespace);

@@ -46,7 +46,7 @@ describe('a load balancer', () => {
   it.each(['web', 'web:0', 'web:65536', 'web:443,', 'http://web:80', 'Web:443', 'web:443 check'])(
     'rejects the target %s',
     (targets) =>
-      expect(() => serviceInstance('balancer', { targets })).toThrow(/--set targets: must be names or addresses/),
+      expect(() => serviceInstance('balancer', { targets })).toThrow(/--set targets: must be a comma-separated list/),
   );
 });
 
@@ -57,11 +57,15 @@ describe('an HTTP cache', () => {
     expect(settings).toContain('set $origin http://web.tenant-shop.svc.cluster.local:8080;');
   });
 
+  it('verifies its origin, unless the instance predates `originTls`', async () => {
+    expect((await rendered('http-cache', {})).settings).toContain('proxy_ssl_verify on;');
+    const older = await renderReleases(serviceInstance('http-cache'), fullRack, { originTls: undefined });
+    expect(JSON.stringify(older)).toContain('proxy_ssl_verify off;');
+  });
+
   it.each(['www.example.org', 'https://www.example.org/', 'https://a;b', 'ftp://a'])(
     'rejects the origin %s',
     (origin) =>
-      expect(() => serviceInstance('http-cache', { origin })).toThrow(
-        /--set origin: must be the address of a web server/,
-      ),
+      expect(() => serviceInstance('http-cache', { origin })).toThrow(/--set origin: must be an HTTP or HTTPS URL/),
   );
 });

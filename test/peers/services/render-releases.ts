@@ -12,11 +12,11 @@ import {
   serviceCharts,
 } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { allServiceObjects, objectsIn, requiredServiceValues } from '../../catalog/all-services.ts';
+import { allServiceObjects, objectsIn, requiredServiceValues, serviceAddresses } from '../../catalog/all-services.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
 
-export const fullRack = rackWith({ profile: 'full' });
+export const fullRack = rackWith({ profile: 'full', serviceAddresses });
 const isRelease = ({ kind }: KubeObject) => kind === 'HelmRelease';
 const charts = new WeakMap<RackSpec, ReturnType<typeof serviceCharts>>();
 

@@ -4,7 +4,7 @@ const objectClass = 'seaweedfs';
 
 export const bucket = defineService({
   id: 'bucket',
-  purpose: 'a bucket, by S3',
+  purpose: 'S3 bucket',
   needs: ['objectstorage-controller', 'seaweedfs'],
   values: {},
   objects: ({ name, namespace }) => [
@@ -30,5 +30,5 @@ export const bucket = defineService({
     { apiVersion: 'objectstorage.k8s.io/v1alpha1', kind: 'BucketClaim', field: 'status.bucketReady', is: true },
     { apiVersion: 'objectstorage.k8s.io/v1alpha1', kind: 'BucketAccess', field: 'status.accessGranted', is: true },
   ],
-  access: ({ name }) => `where the Secret ${name}-access says, and with the keys in it`,
+  access: ({ name }) => `with the endpoint and keys in the Secret ${name}-access`,
 });

@@ -3,18 +3,19 @@ import { unquoted } from '../../chart/template-text.ts';
 import { claimOf, onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService, type ServiceInstance } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule } from '../../values/value-rule.ts';
 
 const images = { server: 'clickhouse/clickhouse-server:25.3', keeper: 'clickhouse/clickhouse-keeper:25.3' };
 
 export const clickhouse = defineService({
   id: 'clickhouse',
-  purpose: 'ClickHouse, one shard, with its keepers',
+  purpose: 'ClickHouse with one shard and ClickHouse Keeper',
   needs: ['clickhouse-operator', 'storage'],
   values: {
     replicas: replicaCountRule(2),
     keepers: quorumReplicaCountRule,
-    size: amount('10Gi', '1Gi'),
+    size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('1'),
     memory: amount('4Gi', '2Gi'),
   },

@@ -3,15 +3,16 @@ import { unquoted } from '../../chart/template-text.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 export const ferretdb = defineService({
   id: 'ferretdb',
-  purpose: 'FerretDB, which speaks to clients of MongoDB',
+  purpose: 'FerretDB, a MongoDB-compatible database',
   needs: ['postgres-operator', 'storage'],
   values: {
     replicas: replicaCountRule(2),
-    size: amount('10Gi', '1Gi'),
+    size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),

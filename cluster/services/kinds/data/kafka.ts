@@ -2,15 +2,16 @@ import { unquoted } from '../../chart/template-text.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 export const kafka = defineService({
   id: 'kafka',
-  purpose: 'Kafka, open to all pods of the tenant',
+  purpose: 'Kafka, without authentication',
   needs: ['kafka-operator', 'storage'],
   values: {
-    replicas: quorumReplicaCountRule,
-    size: amount('10Gi', '1Gi'),
+    replicas: fixed(quorumReplicaCountRule, 'Strimzi cannot scale a pool of controllers'),
+    size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('2Gi', '1Gi'),

@@ -2,6 +2,7 @@ import { unquoted } from '../../chart/template-text.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 /** The operator generates the Secret if it does not exist. */
@@ -11,11 +12,11 @@ const image = 'docker-registry1.mariadb.com/library/mariadb:11.8.2';
 
 export const mariadb = defineService({
   id: 'mariadb',
-  purpose: 'MariaDB, which speaks MySQL, with a database `app`',
+  purpose: 'MariaDB (MySQL-compatible) with a database `app`',
   needs: ['mariadb-operator', 'storage'],
   values: {
     replicas: replicaCountRule(2),
-    size: amount('10Gi', '1Gi'),
+    size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),

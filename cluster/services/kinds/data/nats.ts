@@ -4,15 +4,16 @@ import { unquoted } from '../../chart/template-text.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { fixed } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
 
 export const nats = defineService({
   id: 'nats',
-  purpose: 'NATS with JetStream, open to all pods of the tenant',
+  purpose: 'NATS with JetStream, without authentication',
   needs: ['storage'],
   values: {
-    replicas: quorumReplicaCountRule,
-    size: amount('10Gi', '1Gi'),
+    replicas: fixed(quorumReplicaCountRule, 'existing streams can be lost'),
+    size: fixed(amount('10Gi', '1Gi'), 'the claim template of a StatefulSet is immutable'),
     cpu: cpuRule('100m'),
     memory: amount('512Mi', '128Mi'),
   },

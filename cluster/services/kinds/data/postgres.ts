@@ -2,6 +2,7 @@ import { unquoted } from '../../chart/template-text.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 /** Changing the major version here would upgrade every running database. Add a value for that instead. */
@@ -13,7 +14,7 @@ export const postgres = defineService({
   needs: ['postgres-operator', 'storage'],
   values: {
     replicas: replicaCountRule(2),
-    size: amount('10Gi', '1Gi'),
+    size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),

@@ -2,17 +2,18 @@ import { unquoted } from '../../chart/template-text.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
 
 const image = 'rabbitmq:4.2-management';
 
 export const rabbitmq = defineService({
   id: 'rabbitmq',
-  purpose: 'RabbitMQ with its management pages',
+  purpose: 'RabbitMQ with the management UI',
   needs: ['rabbitmq-operator', 'storage'],
   values: {
     replicas: quorumReplicaCountRule,
-    size: amount('10Gi', '1Gi'),
+    size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),
   },

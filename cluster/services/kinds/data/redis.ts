@@ -3,16 +3,17 @@ import { unquoted } from '../../chart/template-text.ts';
 import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 
 export const redis = defineService({
   id: 'redis',
-  purpose: 'Redis, whose sentinels choose another master when one is lost',
+  purpose: 'Redis with Sentinel failover',
   needs: ['redis-operator', 'storage'],
   values: {
     replicas: replicaCountRule(2),
     sentinels: quorumReplicaCountRule,
-    size: amount('1Gi', '1Gi'),
+    size: growOnly(amount('1Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
@@ -53,7 +54,8 @@ export const redis = defineService({
     { apiVersion: 'apps/v1', kind: 'Deployment', name: `rfs-${name}`, namespace },
   ],
   images: [image],
-  access: ({ name }) => `at rfs-${name}:26379, whose sentinels name the master, with the Secret ${passwordOf(name)}`,
+  access: ({ name }) => `through Sentinel at rfs-${name}:26379, with the password in the Secret ${passwordOf(name)}`,
+  blocksDrains: ({ values }) => values.replicas === '1' || values.sentinels === '1',
   secret: ({ name }) => passwordOf(name),
 });
 

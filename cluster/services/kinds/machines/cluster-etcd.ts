@@ -11,7 +11,7 @@ const version = '3.6.11';
 
 export const clusterEtcd: ServiceChart<'members' | 'volumes'> = {
   id: 'etcd',
-  purpose: 'the etcd of a Kubernetes cluster',
+  purpose: 'etcd for a tenant Kubernetes cluster',
   values: { members: quorumReplicaCountRule, volumes: storageClassRule('members') },
   objects: etcdObjects,
   ready: [{ ...etcd, condition: 'Available' }],

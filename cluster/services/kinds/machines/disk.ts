@@ -1,17 +1,21 @@
 import { unquoted } from '../../chart/template-text.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { fixed } from '../../values/change-rule.ts';
 import { matching } from '../../values/value-rule.ts';
 
 const blank = 'blank';
 
 export const disk = defineService({
   id: 'disk',
-  purpose: 'a disk for a virtual machine, from an image or blank',
+  purpose: 'Virtual machine disk, blank or imported from an image',
   needs: ['kubevirt-cdi', 'storage'],
   values: {
-    size: amount('20Gi', '1Gi'),
-    image: matching(/^(blank|https?:\/\/[\w.~:/?#@!$&()*+,;=%[\]-]+)$/, `the address of an image, or ${blank}`, blank),
+    size: fixed(amount('20Gi', '1Gi'), 'CDI rejects changes to a DataVolume. Resize its PersistentVolumeClaim instead'),
+    image: fixed(
+      matching(/^(blank|https?:\/\/[\w.~:/?#@!$&()*+,;=%[\]-]+)$/, `an image URL, or ${blank}`, blank),
+      'the image is imported only once',
+    ),
   },
   objects: ({ name, namespace, values }) => [
     {
@@ -27,5 +31,5 @@ export const disk = defineService({
     },
   ],
   ready: [{ apiVersion: 'cdi.kubevirt.io/v1beta1', kind: 'DataVolume', field: 'status.phase', is: 'Succeeded' }],
-  access: () => 'by a virtual machine: `service new vm … --set disk=NAME`',
+  access: () => 'from a virtual machine: `service new vm … --set disk=NAME`',
 });

@@ -3,6 +3,7 @@ import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { openToWorld } from '../../external-access.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
+import { fixed } from '../../values/change-rule.ts';
 import { oneOf, replicaCountRule } from '../../values/value-rule.ts';
 import { controlPlaneObjects, controlPlanePods, controlPlaneReady } from './cluster-control-plane.ts';
 import { clusterEtcd, dataStoreFor } from './cluster-etcd.ts';
@@ -15,7 +16,7 @@ const versions = ['v1.34.1', 'v1.33.5', 'v1.32.1'];
 
 export const kubernetes = defineService({
   id: 'kubernetes',
-  purpose: 'a Kubernetes cluster: its control plane as pods, its workers as virtual machines',
+  purpose: 'Kubernetes cluster with a hosted control plane and VM workers',
   needs: ['cert-manager', 'etcd-operator', 'kamaji', 'cluster-api', 'kubevirt-cdi', 'metallb', 'storage'],
   values: {
     version: oneOf(
@@ -30,8 +31,8 @@ export const kubernetes = defineService({
     },
     type: instanceType,
     disk: amount('20Gi', '20Gi'),
-    podSubnet: subnetRule(0),
-    serviceSubnet: subnetRule(1),
+    podSubnet: fixed(subnetRule(0), 'running pods have addresses in it'),
+    serviceSubnet: fixed(subnetRule(1), 'existing Services have addresses in it'),
   },
   first: clusterEtcd,
   objects: ({ name, namespace, values, facts }) => {
@@ -55,6 +56,7 @@ export const kubernetes = defineService({
   },
   ready: [controlPlaneReady],
   minutes: 30,
+  blocksDrains: ({ values }) => new Map(Object.entries(values)).get('members') === '1',
   images: [
     ...cilium.images,
     // Kamaji uses the CoreDNS version of its own kubeadm, and the Konnectivity version of the cluster's minor release.
@@ -70,7 +72,7 @@ export const kubernetes = defineService({
     ]),
   ],
   charts: [ciliumChart],
-  access: ({ name }) => `by kubectl, with the kubeconfig in the Secret ${kubeconfigOf(name)}`,
+  access: ({ name }) => `with the kubeconfig in the Secret ${kubeconfigOf(name)}`,
 });
 
 const etcdOf = (name: string) => `${clusterEtcd.id}-${name}`;

@@ -4,13 +4,13 @@ import { instanceType } from './instance-type.ts';
 
 export const vm = defineService({
   id: 'vm',
-  purpose: 'a virtual machine that begins from a disk which was ordered before',
+  purpose: 'Virtual machine that boots from an existing `disk`',
   needs: ['kubevirt-cdi', 'storage'],
   values: {
     disk: matching(/^[a-z]([a-z0-9-]{0,18}[a-z0-9])?$/, 'the name of a disk of this tenant'),
     key: matching(
       /^(ssh-(ed25519|rsa)|ecdsa-sha2-nistp\d+) [A-Za-z0-9+/=]+( [\w@. -]+)?$/,
-      'a public key for SSH, as it stands in ~/.ssh/id_ed25519.pub',
+      'an SSH public key, such as the contents of ~/.ssh/id_ed25519.pub',
     ),
     type: instanceType,
   },
@@ -49,5 +49,5 @@ export const vm = defineService({
     },
   ],
   ready: [{ apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachine', condition: 'Ready' }],
-  access: ({ name, namespace }) => `by SSH: virtctl ssh -n ${namespace} USER@vm/${name}`,
+  access: ({ name, namespace }) => `with SSH: virtctl ssh -n ${namespace} USER@vm/${name}`,
 });

@@ -8,7 +8,7 @@ import { fullAddress, proxyObjects, proxyPort } from './proxy-objects.ts';
 
 export const balancer = defineService({
   id: 'balancer',
-  purpose: 'HAProxy, which spreads TCP connections from outside over several targets',
+  purpose: 'HAProxy TCP load balancer',
   needs: ['metallb'],
   values: {
     targets,

@@ -4,18 +4,21 @@ import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { host, port } from '../../values/address-rule.ts';
 import { amount } from '../../values/amount.ts';
+import { fixed } from '../../values/change-rule.ts';
 import { cpuRule } from '../../values/value-rule.ts';
 
 const image = 'quay.io/outline/shadowbox:v1.12.3';
 const state = '/root/shadowbox/persisted-state';
 
+const firstStartOnly = 'Outline reads it only on its first start';
+
 export const vpn = defineService({
   id: 'vpn',
-  purpose: 'Outline, by which people outside reach the internet from here',
+  purpose: 'Outline VPN server for internet access through the cluster',
   needs: ['cert-manager', 'metallb', 'storage'],
   values: {
-    host: host('the name or address by which people reach it from outside'),
-    port: port('443'),
+    host: fixed(host('the public host name or IP address'), firstStartOnly),
+    port: fixed(port('443'), firstStartOnly),
     cpu: cpuRule('100m'),
     memory: amount('512Mi', '256Mi'),
   },
@@ -87,7 +90,7 @@ export const vpn = defineService({
   },
   images: [image],
   access: ({ name, namespace, values }) =>
-    `at ${values.host}:${values.port} by Outline clients; \`kubectl -n ${namespace} exec ${name}-0 -- sh -c 'curl -sk -X POST https://localhost:8081/$SB_API_PREFIX/access-keys'\` makes a key for one`,
+    `at ${values.host}:${values.port} with an Outline client. Create an access key with \`kubectl -n ${namespace} exec ${name}-0 -- sh -c 'curl -sk -X POST https://localhost:8081/$SB_API_PREFIX/access-keys'\``,
   secret: ({ name }) => passwordOf(name),
 });
 
