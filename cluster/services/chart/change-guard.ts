@@ -31,7 +31,7 @@ export function changeGuard(rules: ServiceChart['values']): string | undefined {
     data: Object.fromEntries(guarded.map(({ key }) => [key, `{{ .Values.${key} }}`])),
   };
   return [
-    '{{- $installed := (lookup "v1" "ConfigMap" .Release.Namespace (print .Release.Name "-installed")).data | default dict }}',
+    '{{- $installed := get (lookup "v1" "ConfigMap" .Release.Namespace (print .Release.Name "-installed")) "data" | default dict }}',
     ...checks,
     templateText([record]),
   ].join('\n');

@@ -27,7 +27,9 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
   });
 
   it('names only images that `platform images` lists', () => {
-    const named = JSON.stringify(objects).match(/(?<="image(Name)?":"|docker:\/\/)[^"]+/g) ?? [];
+    // A disk records its `image` value in a ConfigMap, and that is no container image.
+    const others = objects.filter(({ kind }) => kind !== 'ConfigMap');
+    const named = JSON.stringify(others).match(/(?<="image(Name)?":"|docker:\/\/)[^"]+/g) ?? [];
     const listed = platformArtifacts(rack, []).map(({ reference }) => reference);
     expect(named.filter((image) => !listed.includes(image))).toEqual([]);
     expect(named.length).toBeGreaterThan(10);
