@@ -6,7 +6,13 @@ import { parseIpv4, renderIpv4 } from '../../core/values/ipv4.ts';
 export function machineSubnets({ network, storage, machines }: RackSpec): readonly string[] {
   const links = machines.flatMap(({ network: own }) => [...(own?.vlans ?? []), ...(own?.links ?? [])]);
   const others = links.flatMap(({ address }) => (address === undefined ? [] : subnetOf(address)));
-  return [...new Set([...subnetsOf({ network }).map(({ subnet }) => subnet), ...(storage?.network === undefined ? [] : [storage.network]), ...others])];
+  return [
+    ...new Set([
+      ...subnetsOf({ network }).map(({ subnet }) => subnet),
+      ...(storage?.network === undefined ? [] : [storage.network]),
+      ...others,
+    ]),
+  ];
 }
 
 /** Converts `10.30.0.11/24` to `10.30.0.0/24`. */

@@ -1,5 +1,6 @@
 import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { catalog } from './catalog.ts';
+import { acceptsChartVersion, withChartVersion } from './chart-version.ts';
 import type { Component } from './component.ts';
 import { profiles } from './profiles.ts';
 
@@ -27,6 +28,7 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
     return false;
   };
   for (const id of Object.keys(platform.values)) known(id, ['values', id]);
+  problems.push(...versionProblems(platform));
   const left = new Map(platform.without.map((id, at) => [id, at]));
   for (const [id, at] of left) known(id, ['without', at]);
 
@@ -49,7 +51,9 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
     else if (known(id, ['with', at])) select(id);
   }
 
-  const components = sortByDependency(catalog.filter(({ id }) => selected.has(id)));
+  const components = sortByDependency(
+    catalog.filter(({ id }) => selected.has(id)).map((one) => withChartVersion(one, platform.versions?.[one.id])),
+  );
   const network = components.find(({ provides }) => provides === 'network');
   if (network !== undefined && cni !== 'none') {
     const allowed = `allowed: cluster.cni: none, or ${network.id} under platform.without`;
@@ -63,6 +67,16 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
     );
   }
   return { components, problems };
+}
+
+function versionProblems({ versions = {} }: PlatformSettings): readonly PlatformProblem[] {
+  const allowed = catalog.filter(acceptsChartVersion).map(({ id }) => id);
+  return Object.keys(versions)
+    .filter((id) => !allowed.includes(id))
+    .map((id) => ({
+      path: ['platform', 'versions', id],
+      message: `${id} has no chart version that can be set; allowed: ${allowed.join(', ')}`,
+    }));
 }
 
 const find = (id: string) => catalog.find((one) => one.id === id);

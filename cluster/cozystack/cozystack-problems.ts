@@ -27,6 +27,7 @@ export function cozystackProblems({ cluster, flux, platform }: RackSpec): readon
       'platform.values',
       'Cozystack has a single set of values; allowed: cozystack',
     ],
+    [platform?.versions !== undefined, 'platform.versions', 'Cozystack selects its own versions; allowed: none'],
   ];
   return rows.filter(([isWrong]) => isWrong).map(([, path, message]) => ({ path: path.split('.'), message }));
 }

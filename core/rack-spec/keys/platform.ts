@@ -21,6 +21,13 @@ export const platformSettings = z.strictObject({
     .describe(
       'Helm values per component, inline or as a file relative to the rack file. They override the built-in values.',
     ),
+  versions: z
+    .record(
+      dnsLabel,
+      z.string().regex(/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/, { error: 'must be a chart version such as 1.19.5' }),
+    )
+    .optional()
+    .describe('Helm chart version per component. It overrides the version that this release of Rackwright selects.'),
   serviceAddresses: z
     .array(addressRange)
     .default([])
