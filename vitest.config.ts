@@ -2,8 +2,14 @@ import { defineConfig } from 'vitest/config';
 
 const suite = (name: string, include: string[], testTimeoutMs: number, hookTimeoutMs = testTimeoutMs) => ({
   extends: true as const,
-  // No module keeps global state, so unit test files can share loaded modules, which halves their time.
-  test: { name, include, testTimeout: testTimeoutMs, hookTimeout: hookTimeoutMs, isolate: name !== 'unit' },
+  test: {
+    name,
+    include,
+    testTimeout: testTimeoutMs,
+    hookTimeout: hookTimeoutMs,
+    // Unit test files share loaded modules, which halves their time.
+    ...(name === 'unit' && { isolate: false, setupFiles: 'test/fakes/reset-timeouts.ts' }),
+  },
 });
 
 /** For suites that run the bundled command against a simulated rack. */

@@ -2,7 +2,9 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 
 const pipeSchemaTo = (reader: string) =>
-  execa('bash', ['-o', 'pipefail', '-c', `"$0" bin/rackwright.ts schema | ${reader}`, process.execPath]);
+  execa('bash', ['-o', 'pipefail', '-c', `"$0" bin/rackwright.ts schema | ${reader}`, process.execPath], {
+    env: { FORCE_COLOR: undefined },
+  });
 
 it('writes all of its output to a pipe whose reader is slow', { timeout: 60_000 }, async () => {
   const { stdout } = await pipeSchemaTo('{ IFS= read -r first; sleep 0.3; echo "$first"; cat; }');

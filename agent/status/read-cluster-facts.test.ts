@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { minutes } from '../../core/values/millis.ts';
-import { defaultRequestTimeout, setRequestTimeout } from '../../core/values/timeout-scale.ts';
+import { setRequestTimeout } from '../../core/values/timeout-scale.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
 import { running, timedOut } from './testing/healthy-cluster.ts';
@@ -12,8 +12,6 @@ async function read(state: SlowCluster) {
 }
 
 describe('readClusterFacts', () => {
-  afterEach(() => setRequestTimeout(defaultRequestTimeout));
-
   it('times out after two attempts, even if a query ignores the abort signal', async () => {
     const { machines, kubernetes, elapsed } = await read({ delayOf: () => minutes(5) });
     expect(elapsed).toBe(12_500);

@@ -33,7 +33,7 @@ classes:
     role: worker
     disk: *boot
     storage: [{ transport: nvme, minSizeGB: 3000 }]
-    encryption: { kms: 'https://kms.example.com:4050' }
+    encryption: { kms: "https://kms.example.com:4050" }
 
 machines:
   - { name: cp-1, role: controlplane, mac: 3c:ec:ef:30:00:01, address: 10.30.1.11, disk: *boot }
@@ -43,4 +43,4 @@ machines:
 
 flux:
   manifest: flux-install.yaml
-  source: { kind: GitRepository, url: 'https://git.example.com/fleet.git', branch: main, path: ./clusters/mixed }
+  source: { kind: GitRepository, url: "https://git.example.com/fleet.git", branch: main, path: ./clusters/mixed }

@@ -36,4 +36,4 @@ machines:
 
 flux:
   manifest: flux-install.yaml
-  source: { kind: GitRepository, url: 'https://git.example.com/fleet.git', branch: main, path: ./clusters/site }
+  source: { kind: GitRepository, url: "https://git.example.com/fleet.git", branch: main, path: ./clusters/site }

@@ -25,7 +25,9 @@ export async function copyLockedPackage(name: string, folder: string): Promise<v
   try {
     await execute('npm', ['pack', '--ignore-scripts', '--pack-destination', work, `${name}@${locked.version}`]);
     const tarball = join(work, (await readdir(work))[0] ?? '');
-    const integrity = `sha512-${createHash('sha512').update(await readFile(tarball)).digest('base64')}`;
+    const integrity = `sha512-${createHash('sha512')
+      .update(await readFile(tarball))
+      .digest('base64')}`;
     if (integrity !== locked.integrity) throw new Error(`${name} does not match its hash in package-lock.json`);
     await mkdir(folder, { recursive: true });
     await execute('tar', ['-x', '--strip-components=1', '--no-same-owner', '-f', tarball, '-C', folder]);

@@ -19,7 +19,7 @@ describe('probeFactory', () => {
       return answering(200)();
     };
     expect(await probeFactory('https://factory.lab/', { openHttp, clock, patience })).toBeUndefined();
-    expect(calls).toEqual([{ method: 'GET', url: 'https://factory.lab/versions' }]);
+    expect(calls).toMatchObject([{ method: 'GET', url: 'https://factory.lab/versions' }]);
   });
 
   it('describes an error status and a connection failure', async () => {

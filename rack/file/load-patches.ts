@@ -48,7 +48,8 @@ export async function loadPatches(
   const sources = new Map<string, PatchText>();
   const spec = mapPatches(parsed.spec, (patch, path) => {
     const { file, inline } = patch;
-    const read = file === undefined ? { written: String(inline), plain: String(inline) } : texts.get(file);
+    // `parseRackDocument` has replaced every inline patch by its source text.
+    const read = file === undefined ? { written: inline as string, plain: inline as string } : texts.get(file);
     if (read === undefined) {
       const message = `file ${file} not found (paths are relative to the rack file)`;
       problems.push({ place: document.place([...path, 'file']), message });

@@ -19,9 +19,9 @@ export function respell(values: unknown, problem: Problem, document: Pick<RackDo
   if (!isHolder(holder) || key === undefined || holder[key] === undefined || problem.isOfKey) return false;
   const value = holder[key];
   if (value === null && problem.expected !== undefined && typeof key === 'string' && emptiable.has(key))
-    return delete holder[key];
+    return Reflect.deleteProperty(holder, key);
   if (typeof value === 'object') return false;
-  const text = typeof value === 'string' ? value.trim() : (document.source(path)?.text ?? String(value));
+  const text = typeof value === 'string' ? value.trim() : (document.source(path)?.text ?? JSON.stringify(value));
   const name = String(path.findLast((one) => typeof one === 'string'));
   const standard = ofType(text, name, problem) ?? ofKey(text, name, holder, values as RackFileSpec);
   if (standard === undefined || standard === value) return false;
@@ -126,7 +126,8 @@ function withoutPrefix(text: string, isAnywhere: boolean, file: RackFileSpec): s
   const { subnet, subnets } = (file.network as Partial<RackFileSpec['network']> | undefined) ?? {};
   const isKnown =
     typeof subnet === 'string' &&
-    (subnets === undefined || (Array.isArray(subnets) && subnets.every((one) => typeof one?.subnet === 'string')));
+    (subnets === undefined ||
+      (Array.isArray(subnets) && subnets.every((one: unknown) => isHolder(one) && typeof one['subnet'] === 'string')));
   return isKnown && subnetOf(file, address).subnet.endsWith(`/${length}`) ? address : text;
 }
 

@@ -36,7 +36,8 @@ export const stockPatches: readonly string[] = [
 /** Lists the variants of a document that have one value removed, or replaced by one that is likely to be wrong. */
 export function mistakesIn(document: object): object[] {
   const variants = (value: unknown): unknown[] => {
-    if (Array.isArray(value)) return value.flatMap((item, at) => variants(item).map((other) => value.with(at, other)));
+    if (Array.isArray(value))
+      return value.flatMap((item, at) => variants(item).map((other) => (value as unknown[]).with(at, other)));
     if (typeof value === 'string') return ['not valid!'];
     if (typeof value !== 'object' || value === null) return typeof value === 'number' ? [0] : [];
     return Object.entries(value).flatMap(([key, inner]) =>

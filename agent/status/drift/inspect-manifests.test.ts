@@ -35,7 +35,7 @@ describe('compareManifest', () => {
   afterAll(() => close());
 
   const verdict = async (wished: KubeObject) =>
-    compareManifest(wished, (await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'))!, client);
+    compareManifest(wished, await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'), client);
 
   it('creates an object that is missing', async () => {
     const missing = { ...dns('dns:1'), metadata: { name: 'deleted', namespace: 'kube-system' } };

@@ -90,7 +90,10 @@ function movedSubnetProblems(documents: readonly ConfigDocument[], spec: RackSpe
   const moved = (['podSubnet', 'serviceSubnet'] as const).filter((key) => subnets[key] !== spec.cluster[key]);
   if (moved.length === 0) return [];
   return clusterSubnetProblems(spec, subnets).map(({ key, message }) => {
-    const [{ document = 'main', path = '' } = {}] = readSetting(documents, clusterNetworkPlaces[`${key}s`]);
+    const [{ document, path } = { document: 'main', path: '' }] = readSetting(
+      documents,
+      clusterNetworkPlaces[`${key}s`],
+    );
     return { document, path, message };
   });
 }

@@ -19,7 +19,7 @@ function refusals(patches: readonly string[], variation?: Variation) {
 }
 
 const documentsOf = (patches: readonly string[], variation?: Variation): unknown[] =>
-  parseAllDocuments(renderMachineConfig(requestWith(patches, variation))).map((one): unknown => one.toJS());
+  parseAllDocuments(renderMachineConfig(requestWith(patches, variation))).map((one) => one.toJS() as unknown);
 const kind = (name: string, body: string) => `{apiVersion: v1alpha1, kind: ${name}, ${body}}`;
 const kubelet = 'machine: {kubelet: {extraArgs: {max-pods: "180"}}}';
 

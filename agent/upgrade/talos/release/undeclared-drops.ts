@@ -20,7 +20,7 @@ export function undeclaredDrops(
   if (image.schematic !== undefined && image.schematic === installerSchematic(next)) return [];
   const declared = entries
     .flatMap(({ record }) => (record.type === 'plan.approved' ? [record.settings] : []))
-    .flatMap((settings) => ['talos.schematic', `machines.${entry.name}.talos`].map((key) => settings?.[key] ?? ''))
+    .flatMap((settings) => ['talos.schematic', `machines.${entry.name}.talos`].map((key) => settings[key] ?? ''))
     .join('\n');
   const allowed = (spec.talos.dropExtensions ?? []).map((name) => name.replace(/^.*\//, ''));
   // A schematic that was given by its id does not show what an inline one must keep, so it declares nothing.

@@ -6,7 +6,7 @@
   says: machine is already installed
 - call: lifecycleUpgrade
   with: { image: "ghcr.io/siderolabs/none:v1", from: system }
-  fault: talos/failed
+  fault: talos/not-found
   says: 'upgrade failed: installer image "ghcr.io/siderolabs/none:v1" not found in containerd store: image "ghcr.io/siderolabs/none:v1": not found'
 - { call: wipeDevices, of: nvme1n1 }
 - {
