@@ -8,6 +8,8 @@ interface Position {
 }
 
 export interface YamlStream {
+  /** After a syntax error: as much of the first document as could be parsed, with its aliases unexpanded. */
+  readonly recovered?: Document | undefined;
   /** Empty if there is a problem. */
   readonly documents: readonly Document[];
   readonly problem?: Position & { readonly message: string };
@@ -27,8 +29,10 @@ export function readYaml(text: string, schema: 'failsafe' | 'core'): YamlStream 
   try {
     const documents = [...new Composer({ schema, uniqueKeys: false }).compose(tokensOf(text, lines))];
     const [error] = documents.flatMap(({ errors }) => errors);
-    if (error !== undefined)
-      throw new YamlError(error.pos[0], `is not valid YAML: ${causes[error.code] ?? 'unexpected text'}`);
+    if (error !== undefined) {
+      const message = `is not valid YAML: ${causes[error.code] ?? 'unexpected text'}`;
+      return { documents: [], recovered: documents[0], problem: { ...positionOf(error.pos[0]), message }, positionOf };
+    }
     expandAliases(documents);
     return { documents, positionOf };
   } catch (thrown) {

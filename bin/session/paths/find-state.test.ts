@@ -30,7 +30,7 @@ describe('the state directory of a rack', () => {
   it('is not guessed', async () => {
     await expect(find(rackFile.replace('kind: Rack', 'kind: Shelf'))).rejects.toMatchObject({ exitCode: 4 });
     await expect(find(`${rackFile}\nname: another\n`)).rejects.toMatchObject({ exitCode: 4 });
-    await expect(find(rackFile.replace('name: rack-7', 'name: true'))).rejects.toMatchObject({ exitCode: 4 });
+    await expect(find(rackFile.replace('name: rack-7', 'name: [rack-7]'))).rejects.toMatchObject({ exitCode: 4 });
     await expect(findState('elsewhere.yaml', {}, world)).rejects.toMatchObject({ exitCode: 4 });
   });
 

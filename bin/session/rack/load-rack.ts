@@ -82,5 +82,5 @@ export async function readRackName(
   { files, workingDirectory }: Pick<World, 'files' | 'workingDirectory'>,
 ): Promise<string | undefined> {
   const text = await files.readText(resolve(workingDirectory, path));
-  return text === undefined ? undefined : parseRackName(path, text);
+  return text === undefined ? undefined : parseRackName(text);
 }
