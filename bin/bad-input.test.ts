@@ -36,9 +36,9 @@ describe('bad input', () => {
   const run = async (...argv: string[]) => {
     Object.assign(world.said, { out: '', err: '' });
     const exitCode = await runCli(argv, world);
-    const said = world.said.out + world.said.err;
-    expect(leakFinder(secrets)(said)).toEqual([]);
-    return { exitCode, said };
+    const output = world.said.out + world.said.err;
+    expect(leakFinder(secrets)(output)).toEqual([]);
+    return { exitCode, said: output };
   };
   const write = (name: string, text: string) => world.files.writeAtomically(`/work/${name}`, text, 0o600);
   const importSecrets = async (file: TalosSecrets) => {
@@ -74,9 +74,9 @@ describe('bad input', () => {
     ],
   ])('refuses to import secrets %s, and stores nothing', async (_what, spoil, words) => {
     const { cert } = await createClientKeys(secrets, { roles: ['os:admin'], hours: 1 }, world);
-    const { exitCode, said } = await importSecrets(spoil(secrets, cert));
-    expect([exitCode, said]).toEqual([4, expect.stringMatching(words)]);
-    expect(said).toContain('talos/authority-unusable');
+    const { exitCode, said: output } = await importSecrets(spoil(secrets, cert));
+    expect([exitCode, output]).toEqual([4, expect.stringMatching(words)]);
+    expect(output).toContain('talos/authority-unusable');
     expect([...world.files.contents.keys()].filter((path) => path.endsWith('.age'))).toEqual([]);
   });
 
@@ -84,8 +84,8 @@ describe('bad input', () => {
     await importSecrets(secrets);
     const later = world.clock.now().getTime() + minutes(60 * 24 * 365 * 11);
     Object.assign(world.clock, { now: () => new Date(later) });
-    const { exitCode, said } = await run('talosconfig', 'rack.yaml');
-    expect([exitCode, said]).toEqual([4, expect.stringContaining('talos/authority-expired')]);
+    const { exitCode, said: output } = await run('talosconfig', 'rack.yaml');
+    expect([exitCode, output]).toEqual([4, expect.stringContaining('talos/authority-expired')]);
     expect(world.files.contents.has('/work/rack-7.talosconfig')).toBe(false);
   });
 
@@ -123,8 +123,8 @@ describe('bad input', () => {
   all:
     - inline: { apiVersion: v1alpha1, kind: HostnameConfig, auto: stable }`;
     await write('rack.yaml', rackFile('v1.11.6', patch));
-    const { exitCode, said } = await run('get', 'machines', 'rack.yaml', '--cached');
-    expect([exitCode, said]).toEqual([4, expect.stringMatching(/patches\.all\[0\].*HostnameConfig/s)]);
+    const { exitCode, said: output } = await run('get', 'machines', 'rack.yaml', '--cached');
+    expect([exitCode, output]).toEqual([4, expect.stringMatching(/patches\.all\[0\].*HostnameConfig/s)]);
   });
 
   describe('from a machine that is inspected', () => {
@@ -140,10 +140,10 @@ describe('bad input', () => {
     };
     const look = async () => {
       await importSecrets(secrets);
-      const { exitCode, said } = await run('get', 'machines', 'rack.yaml');
+      const { exitCode, said: output } = await run('get', 'machines', 'rack.yaml');
       server?.close();
       expect(exitCode).toBe(0);
-      return said;
+      return output;
     };
     afterAll(() => server?.close());
 

@@ -20,10 +20,10 @@ export const nodeWorld: World = {
   files: filesFor(caller),
   clock: nodeClock,
   random: nodeRandom,
-  askHttp: async (call, signal) => (await import('./adapters/sockets/http/request-http.ts')).askHttp(call, signal),
-  askPinned: async (call, signal) =>
-    (await import('./adapters/sockets/http/request-pinned.ts')).askPinned(call, signal),
-  knockUdp: async (...asked) => (await import('./adapters/sockets/udp/probe-udp.ts')).knockUdp(...asked),
+  fetchHttp: async (call, signal) => (await import('./adapters/sockets/http/request-http.ts')).fetchHttp(call, signal),
+  fetchPinned: async (call, signal) =>
+    (await import('./adapters/sockets/http/request-pinned.ts')).fetchPinned(call, signal),
+  knockUdp: async (...args) => (await import('./adapters/sockets/udp/probe-udp.ts')).knockUdp(...args),
   openHttp: async (call, signal) => (await import('./adapters/sockets/http/open-http.ts')).openHttp(call, signal),
   findAwsCredentials: async () => (await import('./adapters/host/aws-credentials.ts')).findAwsCredentials(),
   runProgram: async (call, signal) =>

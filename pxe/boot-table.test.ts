@@ -15,13 +15,13 @@ const serverAddress = '10.98.0.1';
 const bootFileName = 67;
 
 /** How a client identifies itself: option 93, PXE or HTTP, iPXE or not. */
-interface Asking {
+interface ClientRequest {
   readonly type: number;
   readonly transport: 'tftp' | 'http';
   readonly isIpxe: boolean;
 }
 
-const askers: readonly (Asking & { readonly name: string; readonly through: boolean })[] = bootFiles.flatMap(
+const askers: readonly (ClientRequest & { readonly name: string; readonly through: boolean })[] = bootFiles.flatMap(
   ({ kind, firmware, architectures, transport, name }) =>
     kind === 'linux' || kind === 'initrd' || kind === 'exit' || kind === 'sanboot'
       ? []
@@ -35,39 +35,46 @@ const askers: readonly (Asking & { readonly name: string; readonly through: bool
 );
 
 describe('the boot-file table', () => {
-  it.each(askers)('serves what it advertises: $name to architecture $type', async ({ name, through, ...asking }) => {
-    const { ask, get } = await rackWith({ kind: 'boot', machine: 'node-1', ...(through ? { through: 'ipxe' } : {}) });
-    const advertised = ask(asking);
-    expect(advertised?.split('/').at(-1)).toBe(name);
-    const content = await get(advertised);
-    expect(content?.length).toBeGreaterThan(0);
-    if (asking.isIpxe) {
-      const script = new TextDecoder().decode(content);
-      const urls = script.match(/http:\/\/\S+/g) ?? [];
-      expect(urls).toHaveLength(2);
-      for (const url of urls) expect(await get(url)).toEqual(ascii(url.endsWith('linux') ? 'KERNEL' : 'INITRD'));
-      expect(script).toContain('.initrd talos.platform=metal\n');
-    }
-  });
+  it.each(askers)(
+    'serves what it advertises: $name to architecture $type',
+    async ({ name, through, ...clientRequests }) => {
+      const { ask: bootFileFor, get } = await rackWith({
+        kind: 'boot',
+        machine: 'node-1',
+        ...(through ? { through: 'ipxe' } : {}),
+      });
+      const advertised = bootFileFor(clientRequests);
+      expect(advertised?.split('/').at(-1)).toBe(name);
+      const content = await get(advertised);
+      expect(content?.length).toBeGreaterThan(0);
+      if (clientRequests.isIpxe) {
+        const script = new TextDecoder().decode(content);
+        const urls = script.match(/http:\/\/\S+/g) ?? [];
+        expect(urls).toHaveLength(2);
+        for (const url of urls) expect(await get(url)).toEqual(ascii(url.endsWith('linux') ? 'KERNEL' : 'INITRD'));
+        expect(script).toContain('.initrd talos.platform=metal\n');
+      }
+    },
+  );
 
   it.each(['exit', 'sanboot'] as const)(
     'serves the script that sends an installed machine to its disk: %s',
     async (through) => {
-      const { ask, get, offers } = await rackWith({ kind: 'local-disk', machine: 'node-1', through });
-      const advertised = ask({ type: 0, transport: 'tftp', isIpxe: true });
+      const { ask: bootFileFor, get, offers } = await rackWith({ kind: 'local-disk', machine: 'node-1', through });
+      const advertised = bootFileFor({ type: 0, transport: 'tftp', isIpxe: true });
       expect(new TextDecoder().decode(await get(advertised))).toMatch(`#!ipxe\n${through}`);
       expect(offers()[0]?.options.get(175)?.[2]).toBe(1);
-      expect(await get(ask({ type: 0, transport: 'tftp', isIpxe: false }))).toEqual(ascii('iPXE'));
+      expect(await get(bootFileFor({ type: 0, transport: 'tftp', isIpxe: false }))).toEqual(ascii('iPXE'));
     },
   );
 
   it('advertises a missing file to firmware that then boots from disk', async () => {
-    const { ask, get } = await rackWith({ kind: 'local-disk', machine: 'node-1', through: 'not-found' });
+    const { ask: bootFileFor, get } = await rackWith({ kind: 'local-disk', machine: 'node-1', through: 'not-found' });
     for (const [type, transport] of [
       [7, 'tftp'],
       [16, 'http'],
     ] as const) {
-      const advertised = ask({ type, transport, isIpxe: false });
+      const advertised = bootFileFor({ type, transport, isIpxe: false });
       expect(advertised).toContain('boot-from-disk.efi');
       expect(await get(advertised)).toBeUndefined();
     }
@@ -75,9 +82,9 @@ describe('the boot-file table', () => {
   });
 
   it('sets the offer priority for iPXE only', async () => {
-    const { ask, offers } = await rackWith({ kind: 'boot', machine: 'node-1' });
-    ask({ type: 7, transport: 'tftp', isIpxe: true });
-    ask({ type: 7, transport: 'tftp', isIpxe: false });
+    const { ask: bootFileFor, offers } = await rackWith({ kind: 'boot', machine: 'node-1' });
+    bootFileFor({ type: 7, transport: 'tftp', isIpxe: true });
+    bootFileFor({ type: 7, transport: 'tftp', isIpxe: false });
     const [toIpxe, toFirmware] = offers().map(({ options }) => options.get(175));
     expect([...(toIpxe?.subarray(0, 3) ?? [])]).toEqual([1, 1, 1]);
     expect(toFirmware).toBeUndefined();
@@ -91,7 +98,7 @@ describe('the boot-file table', () => {
   });
 
   it('applies the same decision to DHCP, TFTP and HTTP for any client and intent', async () => {
-    const asking = fc.record<Asking>({
+    const clientRequests = fc.record<ClientRequest>({
       type: fc.integer({ min: 0, max: 26 }),
       transport: fc.constantFrom('tftp', 'http'),
       isIpxe: fc.boolean(),
@@ -106,9 +113,9 @@ describe('the boot-file table', () => {
       { kind: 'hold', reason: 'not in the rack file' },
     );
     await fc.assert(
-      fc.asyncProperty(asking, intent, async (one, wish) => {
-        const { ask, get, isOpen } = await rackWith(wish);
-        const advertised = ask(one);
+      fc.asyncProperty(clientRequests, intent, async (one, wish) => {
+        const { ask: bootFileFor, get, isOpen } = await rackWith(wish);
+        const advertised = bootFileFor(one);
         if (advertised !== undefined) expect((await get(advertised))?.length).toBeGreaterThan(0);
         for (const { name, transport, kind } of bootFiles) {
           const isPart = kind === 'linux' || kind === 'initrd';
@@ -143,7 +150,7 @@ async function rackWith(intent: BootIntent) {
   });
 
   /** The boot file offered in response to a DISCOVER. */
-  const ask = ({ type, transport, isIpxe }: Asking): string | undefined => {
+  const bootFileFor = ({ type, transport, isIpxe }: ClientRequest): string | undefined => {
     const discover = withOptions(packetOf(transport === 'http' ? ovmfHttpDiscover : ovmfPxeDiscover), {
       93: Uint8Array.of(0, type),
       ...(isIpxe ? { 77: ascii('iPXE') } : {}),
@@ -182,5 +189,5 @@ async function rackWith(intent: BootIntent) {
   const isOpen = async (transport: 'tftp' | 'http', name: string) =>
     (transport === 'http' ? await overHttp(`/${name}`) : await overTftp(name)) !== undefined;
   const offers = () => network.sent.map(({ bytes }) => packetOf(bytes));
-  return { ask, get, isOpen, offers };
+  return { ask: bootFileFor, get, isOpen, offers };
 }

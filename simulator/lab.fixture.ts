@@ -39,7 +39,7 @@ export interface Lab {
   install(name: string): Promise<void>;
   client(address: string, keys?: TalosKeys): TalosClient;
   /** Retries once per simulated second until the call succeeds. Throws the last error after 200 retries. */
-  eventually<T>(ask: () => Promise<T>): Promise<T>;
+  eventually<T>(call: () => Promise<T>): Promise<T>;
   close(): Promise<void>;
 }
 
@@ -103,10 +103,10 @@ export async function startLab(options: LabOptions): Promise<Lab> {
   };
   const named = <T extends { name: string }>(list: readonly T[], name: string): T =>
     list.find((one) => one.name === name)!;
-  const eventually: Lab['eventually'] = async (ask) => {
+  const eventually: Lab['eventually'] = async (call) => {
     for (let left = 200; ; left -= 1) {
       try {
-        return await ask();
+        return await call();
       } catch (reason) {
         if (left === 0) throw reason;
         await time.clock.sleep(seconds(1));

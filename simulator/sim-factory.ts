@@ -36,8 +36,8 @@ export class SimFactory {
     return `http://${address}:${port}`;
   }
 
-  trouble(key: string, ...troubles: readonly FactoryFault[]): void {
-    this.#troubles.set(key, [...troubles]);
+  trouble(key: string, ...faults: readonly FactoryFault[]): void {
+    this.#troubles.set(key, [...faults]);
   }
 
   async close(): Promise<void> {
@@ -59,9 +59,9 @@ export class SimFactory {
     }
     const key = url.replace(/^\/image\//, '');
     const content = this.images.get(key);
-    const trouble = this.#troubles.get(key)?.shift();
-    if (trouble?.kind === 'status') {
-      response.writeHead(trouble.status).end('out of order');
+    const fault = this.#troubles.get(key)?.shift();
+    if (fault?.kind === 'status') {
+      response.writeHead(fault.status).end('out of order');
       return;
     }
     if (content === undefined) {
@@ -69,25 +69,25 @@ export class SimFactory {
       return;
     }
     const etag = `"${createHash('sha256').update(content).digest('hex').slice(0, 16)}"`;
-    const asked = /^bytes=(\d+)-$/.exec(headers.range ?? '')?.[1];
-    const start = asked === undefined || headers['if-range'] !== etag ? 0 : Number(asked);
+    const rangeStart = /^bytes=(\d+)-$/.exec(headers.range ?? '')?.[1];
+    const start = rangeStart === undefined || headers['if-range'] !== etag ? 0 : Number(rangeStart);
     if (start > content.length) {
       response.writeHead(416).end();
       return;
     }
     const body = content.subarray(start);
-    const length = trouble?.kind === 'wrong-length' ? trouble.contentLength : body.length;
+    const length = fault?.kind === 'wrong-length' ? fault.contentLength : body.length;
     response.writeHead(start === 0 ? 200 : 206, {
       etag,
       'content-length': length,
       ...(start === 0 ? {} : { 'content-range': `bytes ${start}-${content.length - 1}/${content.length}` }),
     });
-    if (trouble === undefined) {
+    if (fault === undefined) {
       response.end(body);
       return;
     }
     // Flush the partial body before closing the connection.
-    const sent = trouble.kind === 'cut' ? body.subarray(0, trouble.afterBytes) : body.subarray(0, length);
+    const sent = fault.kind === 'cut' ? body.subarray(0, fault.afterBytes) : body.subarray(0, length);
     response.write(sent, () => request.socket.destroySoon());
   }
 }

@@ -87,9 +87,9 @@ export class SimMachine {
     this.#power = { off, life: aborted(off.signal) };
   }
 
-  ail(ailment: InjectedFailure): void {
+  ail(failure: InjectedFailure): void {
     if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
-    injectedFailures[ailment](this.#node);
+    injectedFailures[failure](this.#node);
   }
 
   delayResponses(delay: ResponseDelay | undefined): void {

@@ -26,7 +26,7 @@ export interface SimRack {
     powerOff(): Promise<void>;
     /** Freezes the machine: it is powered on but unreachable. */
     hang(): Promise<void>;
-    ail(ailment: InjectedFailure): void;
+    ail(failure: InjectedFailure): void;
     /** Slows down its Talos API until it reboots. `undefined` restores its speed. */
     delayResponses(delay: ResponseDelay | undefined): void;
     /** Makes the running Talos notice a change of `disks`. */
@@ -74,7 +74,7 @@ export async function startRack(
         machines.map(({ scenario: { name }, disks }) => ({ name, disks })),
         store,
       );
-      store.workloads.programs.set('linstor-controller', (...asked) => linstor.answer(...asked));
+      store.workloads.programs.set('linstor-controller', (...args) => linstor.answer(...args));
       for (const life of [runFlux(store, { clock, signal }), runVolumes(store, linstor, { clock, signal })])
         controllers.push(life.catch((reason: unknown) => void crashes.push(reason)));
     },
@@ -113,7 +113,7 @@ export async function startRack(
         powerOn: () => powerOn(found),
         powerOff: () => found.powerOff(),
         hang: () => found.hang(),
-        ail: (ailment) => found.ail(ailment),
+        ail: (failure) => found.ail(failure),
         delayResponses: (delay) => found.delayResponses(delay),
         rescanDisks: () => found.rescanDisks(),
       };

@@ -2,19 +2,19 @@ import { expect, it } from 'vitest';
 import type { StatusLine } from '../../core/status-line.ts';
 import { debounceProblems, diffProblems } from './debounce-problems.ts';
 
-const line = (subject: string, says = `${subject} is unreachable.`): StatusLine => ({
+const line = (subject: string, message = `${subject} is unreachable.`): StatusLine => ({
   severity: 'warning',
   part: 'machines',
   kind: 'machine-silent',
   subject,
-  says,
+  says: message,
 });
 const [one, other] = [line('cp-1'), line('cp-2')];
 
 it('reports a problem after two consecutive polls, and resolves it after two polls without it', () => {
-  const looks = [[one], [], [one], [one, other], [other], [one], [], []];
-  let told: readonly StatusLine[] = [];
-  const after = looks.map((now, at) => (told = debounceProblems(told, looks[at - 1] ?? [], now)));
+  const samples = [[one], [], [one], [one, other], [other], [one], [], []];
+  let reported: readonly StatusLine[] = [];
+  const after = samples.map((now, at) => (reported = debounceProblems(reported, samples[at - 1] ?? [], now)));
   expect(after).toEqual([[], [], [], [one], [other, one], [one, other], [one], []]);
 });
 

@@ -21,16 +21,16 @@ function hides(gap: StatusLine, problem: StatusLine): boolean {
  * have not. A single slow response therefore raises no alert. A poll that could not read a part resolves nothing in it.
  */
 export function debounceProblems(
-  told: readonly StatusLine[],
+  reported: readonly StatusLine[],
   before: readonly StatusLine[],
   now: readonly StatusLine[],
 ): readonly StatusLine[] {
-  const [wasReported, wasSeen, isSeen] = [told, before, now].map((lines) => new Set(lines.map(keyOf)));
+  const [wasReported, wasSeen, isSeen] = [reported, before, now].map((lines) => new Set(lines.map(keyOf)));
   const gaps = [...before, ...now].filter(({ isUnknown }) => isUnknown === true);
   const mayPersist = (line: StatusLine) => wasSeen?.has(keyOf(line)) || gaps.some((gap) => hides(gap, line));
   return [
     ...now.filter((line) => wasSeen?.has(keyOf(line)) || wasReported?.has(keyOf(line))),
-    ...told.filter((line) => !isSeen?.has(keyOf(line)) && mayPersist(line)),
+    ...reported.filter((line) => !isSeen?.has(keyOf(line)) && mayPersist(line)),
   ];
 }
 

@@ -14,6 +14,8 @@ export const driftLines = (
   machines.flatMap(({ name, takes, differences }): readonly StatusLine[] => {
     if (takes === 'unknown') return before.filter(({ subject }) => subject === name);
     if (differences.length === 0) return [];
-    const says = `${name} has drifted from the rack file: ${differences.map(({ what }) => what).join(', ')}.`;
-    return [{ severity: 'warning', part: 'machines', kind: 'machine-differs', ...aboutMachine(name), says, next }];
+    const message = `${name} has drifted from the rack file: ${differences.map(({ what }) => what).join(', ')}.`;
+    return [
+      { severity: 'warning', part: 'machines', kind: 'machine-differs', ...aboutMachine(name), says: message, next },
+    ];
   });

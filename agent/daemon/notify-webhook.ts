@@ -29,7 +29,7 @@ export interface Webhook {
  */
 export async function notifyWebhook(
   { url, rack, stateDirectory }: Webhook,
-  troubles: readonly StatusLine[],
+  problems: readonly StatusLine[],
   {
     openHttp,
     files,
@@ -37,7 +37,7 @@ export async function notifyWebhook(
   }: { readonly openHttp: OpenHttp; readonly files: Files; readonly clock: Pick<Clock, 'now'> },
 ): Promise<void> {
   const path = `${stateDirectory}/told.json`;
-  const change = diffProblems(adoptSubjects(await readDelivered(path, files), troubles), troubles);
+  const change = diffProblems(adoptSubjects(await readDelivered(path, files), problems), problems);
   if (change === undefined) return;
   const body = JSON.stringify({
     rack,
@@ -52,7 +52,7 @@ export async function notifyWebhook(
   );
   for await (const _ of answer.body);
   if (answer.status < 200 || answer.status >= 300) throw webhookRefused({ url, status: answer.status });
-  await files.writeAtomically(path, JSON.stringify(troubles), 0o600);
+  await files.writeAtomically(path, JSON.stringify(problems), 0o600);
 }
 
 /** Builds the payload's `text` field, which chat services display while ignoring the other fields. */

@@ -25,9 +25,9 @@ export const runAgent = (
     async work(rack) {
       const { name, agent } = rackFile.spec;
       const webhook = agent?.webhook === undefined ? undefined : { url: agent.webhook, rack: name, stateDirectory };
-      const tell = webhook && ((troubles: readonly StatusLine[]) => notifyWebhook(webhook, troubles, ports));
+      const notify = webhook && ((problems: readonly StatusLine[]) => notifyWebhook(webhook, problems, ports));
       await Promise.all([
-        watchCluster({ look, tell, emit, clock: ports.clock, signal }),
+        watchCluster({ look, tell: notify, emit, clock: ports.clock, signal }),
         scheduleBackups(rack, ports, signal),
       ]);
       return { kind: 'done', what: 'agent stopped' };

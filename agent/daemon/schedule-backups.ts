@@ -81,11 +81,11 @@ async function backUpOnce(rack: OpenRack, signal: AbortSignal): Promise<void> {
   const { emit, stateDirectory, rackFile } = options;
   const { spec } = rackFile;
   const backup = await backupDeps(rack).take(signal);
-  const keep = spec.backups?.keep ?? {};
+  const retention = spec.backups?.keep ?? {};
   await uploadAndPrune(
     {
-      ...{ rack: spec.name, backup, folder: backupDirectoryIn(stateDirectory), keep, signal },
-      ...{ openBucket: () => rackBucket({ ...options, spec }, ports), keepCopies: keep, stateDirectory },
+      ...{ rack: spec.name, backup, folder: backupDirectoryIn(stateDirectory), keep: retention, signal },
+      ...{ openBucket: () => rackBucket({ ...options, spec }, ports), bucketRetention: retention, stateDirectory },
       tell: (what, path) => emit({ type: 'file.written', path, what: fileDescriptions[what] }),
     },
     ports,

@@ -13,7 +13,7 @@ export interface WatchCluster {
   /** Returns every line of `rackwright status`, plus anything else that is monitored. */
   readonly look: () => Promise<readonly StatusLine[]>;
   /** Receives all current problems on each poll, and works out itself which ones it has not delivered yet. */
-  readonly tell?: ((troubles: readonly StatusLine[]) => Promise<void>) | undefined;
+  readonly tell?: ((problems: readonly StatusLine[]) => Promise<void>) | undefined;
   readonly emit: Emit;
   readonly clock: Pick<Clock, 'sleep'>;
   readonly signal: AbortSignal;
@@ -32,12 +32,12 @@ export async function watchCluster({ look, tell, emit, clock, signal }: WatchClu
     const now = (await look().catch(unknownStatus)).filter(isReportable);
     if (isOver()) return;
     if (before !== undefined) {
-      const troubles = debounceProblems(shown, before, now);
-      const { begun = [], over = [] } = diffProblems(shown, troubles) ?? {};
+      const problems = debounceProblems(shown, before, now);
+      const { begun = [], over = [] } = diffProblems(shown, problems) ?? {};
       for (const line of begun) emit({ type: 'status.changed', ...line, isOver: false });
       for (const line of over) emit({ type: 'status.changed', ...line, isOver: true });
-      shown = troubles;
-      const problem = await tell?.(troubles).then(
+      shown = problems;
+      const problem = await tell?.(problems).then(
         () => undefined,
         (thrown: unknown) => faultFrom(thrown).message,
       );

@@ -32,8 +32,11 @@ describe('cordonForUpgrade and uncordonAfterUpgrade', () => {
 
   it('uncordon a node with a failed upgrade only after a repair, not after a config change, reboot or power cycle', async () => {
     const { kube } = clusterWith(failed, true);
-    const verdict = (wish: object) =>
-      uncordonNode('w-1', kube, [], wish).check({ uncertain: false, confirmed: false }, new AbortController().signal);
+    const verdict = (options: object) =>
+      uncordonNode('w-1', kube, [], options).check(
+        { uncertain: false, confirmed: false },
+        new AbortController().signal,
+      );
     expect([(await verdict({})).kind, (await verdict({ isRepaired: true })).kind]).toEqual(['done', 'todo']);
   });
 });

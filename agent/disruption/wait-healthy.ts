@@ -24,7 +24,7 @@ export interface HealthDeps {
   readonly find: FindMachine;
   readonly cluster: ClusterAccess;
   /** Queries all control planes in the rack file. */
-  readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
@@ -58,7 +58,7 @@ const asRunning = (spec: RackSpec, version: string): RackSpec =>
  */
 export function waitHealthy(
   entry: MachineSpec,
-  { spec, find, cluster, askEtcd, clock }: HealthDeps,
+  { spec, find, cluster, queryEtcd, clock }: HealthDeps,
   { after, stableFor = defaultStableTime }: HealthWait,
 ): Step {
   const { name, role } = entry;
@@ -80,7 +80,7 @@ export function waitHealthy(
     // Talos before 1.13 never reports a machine without a gateway as ready, and would keep its fallback entry forever.
     if (hasFallback && canReportConnectivity(running)) return `still has the fallback boot entry ${fallback}`;
     if (role === 'controlplane') {
-      const etcd = await askEtcd(signal);
+      const etcd = await queryEtcd(signal);
       if (etcd.members.length === 0 || etcd.problems.length > 0)
         return etcd.problems.join('; ') || 'etcd has no members';
     }

@@ -7,9 +7,9 @@ import { memberGates } from './members.ts';
 it.each([
   ['while all others are healthy', ['cp-2'], 'pass'],
   ['only if no other is down', ['cp-2', 'cp-3'], 'wait'],
-])('an unreachable control plane may be powered off %s', async (_when, silent, expected) => {
+])('an unreachable control plane may be powered off %s', async (_when, unreachable, expected) => {
   const rack = await InMemoryRack.start({ controlPlanes: 5 });
-  for (const name of silent) rack.machines.off(rack.machine(name));
+  for (const name of unreachable) rack.machines.off(rack.machine(name));
   const answers: string[] = [];
   await rack.run(async (open, entry, { stop }) => {
     const { gates = [] } = memberGates(open, { entry }, { isKubeReachable: false });

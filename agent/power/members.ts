@@ -25,12 +25,12 @@ export async function membersAmong(
   entries: readonly MachineSpec[],
 ): Promise<readonly Member[]> {
   const find = machineFinder({ spec: options.rackFile.spec, ...watch });
-  const looked = entries.map(async (entry): Promise<readonly Member[]> => {
+  const inspections = entries.map(async (entry): Promise<readonly Member[]> => {
     const observation = await find(entry, options.stop).catch(() => undefined);
     if (observation?.mode === 'configured') return [{ entry, observation }];
-    return observation === undefined && memory.installOf(entry.name).isBegun ? [{ entry }] : [];
+    return observation === undefined && memory.installOf(entry.name).wasStarted ? [{ entry }] : [];
   });
-  return (await Promise.all(looked)).flat();
+  return (await Promise.all(inspections)).flat();
 }
 
 /** Returns the gates for powering off a member: the same checks as before an upgrade reboots it. */
@@ -44,7 +44,7 @@ export function memberGates(
   const { spec } = options.rackFile;
   const { kube } = cluster;
   const controlPlanes = spec.machines.filter((one) => one.role === 'controlplane');
-  const askEtcd = (signal: AbortSignal) =>
+  const queryEtcd = (signal: AbortSignal) =>
     observation === undefined
       ? queryEtcdClusterWithout(name, controlPlanes, cluster.talos, signal)
       : cluster.etcdCluster(controlPlanes, signal);
@@ -52,7 +52,7 @@ export function memberGates(
   // The disks of an unreachable machine cannot be read. The operator has to type its name instead.
   if (isKubeReachable && observation !== undefined)
     gates.push(drbdGate({ name, kube, clock: ports.clock, offlineBecause: policy.offlineBecause }));
-  if (role === 'controlplane') gates.push(etcdQuorumGate({ name, askEtcd, outageBecause: undefined }));
+  if (role === 'controlplane') gates.push(etcdQuorumGate({ name, queryEtcd, outageBecause: undefined }));
   if (isKubeReachable) gates.push(nodesReadyGate([name], kube), claim.gate);
   if (observation === undefined) return { gates };
   const find = machineFinder({ spec, ...watch });

@@ -96,7 +96,7 @@ function planPower(
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
     // A machine that is not installed has nothing to boot from its disk.
-    const fromNetwork = rack.memory.installOf(entry.name).isBegun ? undefined : { emit };
+    const fromNetwork = rack.memory.installOf(entry.name).wasStarted ? undefined : { emit };
     if (wish === 'on') return [powerOnStep({ entry, power, after: [], clock, fromNetwork })];
     const member = members.find((one) => one.entry === entry);
     const off = powerOffStep({
@@ -106,11 +106,13 @@ function planPower(
       ...(member === undefined ? {} : memberGates(rack, member, { isKubeReachable }, policy)),
     });
     const on =
-      wish === 'cycle' ? [powerOnStep({ entry, power, after: [off.id], clock, rests: true, fromNetwork })] : [];
+      wish === 'cycle'
+        ? [powerOnStep({ entry, power, after: [off.id], clock, waitsBeforePowerOn: true, fromNetwork })]
+        : [];
     // A machine that was unreachable may be out of service, and then gets no LINSTOR satellite until `recover` runs.
     const comesBack = isKubeReachable && member?.observation !== undefined;
-    const whole = comesBack ? on.flatMap(({ id }) => checkVolumesAfterReboot(entry.name, deps, [id])) : [];
-    const own = [off, ...on, ...whole];
+    const syncChecks = comesBack ? on.flatMap(({ id }) => checkVolumesAfterReboot(entry.name, deps, [id])) : [];
+    const own = [off, ...on, ...syncChecks];
     if (member !== undefined) before = own.slice(-1).map(({ id }) => id);
     return own;
   });

@@ -12,13 +12,13 @@ import { ensureEtcdHealthy } from './ensure-etcd-healthy.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findCases } from './recovery-cases.ts';
 
-const stranger = { id: 9n, hostname: 'cp-9', isLearner: false };
+const unknownMember = { id: 9n, hostname: 'cp-9', isLearner: false };
 const removed = { name: 'cp-3', macs: [], at: '', isReplaced: false };
 
 it.each<[string, Partial<RecoveryFacts>]>([
   [
     'cp-9, which is not a control plane',
-    { machines: machines({ etcd: { ...memberView(1), members: [...members, stranger] } }) },
+    { machines: machines({ etcd: { ...memberView(1), members: [...members, unknownMember] } }) },
   ],
   ['it is upgrading', { machines: machines({}, { talos: { ...running, stage: 'upgrading' }, etcd: noResponse }) }],
   ['cp-3 was declared dead', { memory: { ...memory, removed: [removed] } }],

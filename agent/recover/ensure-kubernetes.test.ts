@@ -4,7 +4,7 @@ import { healthySpec } from '../../installer/preflight/testing/healthy-rack.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
 
 const client = (isReady: boolean) => ({ readyz: async () => isReady }) as KubeClient;
-const ask = (...ready: string[]) =>
+const evaluate = (...ready: string[]) =>
   ensureKubernetes(
     {
       kube: (use) => use(client(ready.includes('shared'))),
@@ -15,7 +15,7 @@ const ask = (...ready: string[]) =>
   );
 
 it('distinguishes a lost VIP from API servers that are down, and fails for both', async () => {
-  await expect(ask('shared')).resolves.toBeUndefined();
-  await expect(ask('cp-2')).rejects.toThrow('responds on cp-2, but not at the VIP');
-  await expect(ask()).rejects.toThrow('No Kubernetes API server');
+  await expect(evaluate('shared')).resolves.toBeUndefined();
+  await expect(evaluate('cp-2')).rejects.toThrow('responds on cp-2, but not at the VIP');
+  await expect(evaluate()).rejects.toThrow('No Kubernetes API server');
 });

@@ -51,7 +51,7 @@ export interface RecoveryCase {
   readonly recover: (
     rack: OpenRack,
     finding: RecoveryFinding,
-    wish: AddPolicy & RebootPolicy,
+    policy: AddPolicy & RebootPolicy,
     facts: RecoveryFacts,
   ) => Promise<RunOutcome>;
 }

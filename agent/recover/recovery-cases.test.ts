@@ -20,9 +20,9 @@ import { findCases, recoveryKinds } from './recovery-cases.ts';
 const without3 = [1, 2].map((id) => ({ etcd: { ...memberView(id), members: members.slice(0, 2) } }));
 const removed = { name: 'cp-3', macs: ['3c:ec:ef:00:00:03'], at: '2026-12-17T03:00:00.000Z', isReplaced: false };
 
-const silentWorker = machines().map((one) => (one.role === 'worker' ? { ...one, talos: noResponse } : one));
+const withUnreachableWorker = machines().map((one) => (one.role === 'worker' ? { ...one, talos: noResponse } : one));
 const dead = (more: Partial<NodeFacts>) => ({
-  machines: silentWorker,
+  machines: withUnreachableWorker,
   kubernetes: {
     nodes: nodes.map((node) => (node.name === 'node-1' ? { ...node, problem: 'node-1 is not Ready', ...more } : node)),
     flux,
@@ -159,7 +159,7 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
     ['control-plane-missing cp-3'],
   ],
   ['a worker is unreachable and NotReady', dead({}), ['worker-dead node-1']],
-  ['a worker is unreachable only from this computer', { machines: silentWorker }, []],
+  ['a worker is unreachable only from this computer', { machines: withUnreachableWorker }, []],
   ['a worker is out of service and down', dead({ isOutOfService: true }), []],
   [
     'a worker that was out of service is back',

@@ -74,13 +74,13 @@ describe('an etcd member is kept', () => {
   it('if its machine seemed to have lost its config but runs from its disk again', async () => {
     const rack = await InMemoryRack.start();
     const finding = { machine: 'cp-2', says: '', evidence: [] };
-    const mend: InMemoryCommand = (open, _entry, wish) =>
+    const repair: InMemoryCommand = (open, _entry, options) =>
       configLost('controlplane').recover(
         open,
         finding,
-        { ...wish, overrides: [], offlineBecause: undefined },
+        { ...options, overrides: [], offlineBecause: undefined },
         healthyCluster,
       );
-    expect([await rack.run(mend, 'cp-2'), rack.machines.etcd.members.size]).toEqual(['core/step-timeout', 3]);
+    expect([await rack.run(repair, 'cp-2'), rack.machines.etcd.members.size]).toEqual(['core/step-timeout', 3]);
   });
 });

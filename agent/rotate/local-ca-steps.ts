@@ -51,7 +51,7 @@ export function localCaSteps(rack: OpenRack, authority: RotatableCa): Record<'mi
       async apply(rotation) {
         const next = { ...(await read()), [authority]: rotation.to };
         await writeClientConfig(rack, authority, trustingBoth(next, rotation));
-        await secrets.seal(next);
+        await secrets.encryptAndSave(next);
       },
     }),
     forget: {

@@ -35,8 +35,8 @@ const rotate = ({ authority, approval, answerTimeout, rackFile: { spec }, emit }
   operate({
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
-      const begun = (await rack.secrets.rotation())?.authority ?? authority;
-      if (begun !== authority) throw rotationUnfinished({ authority: begun });
+      const rotating = (await rack.secrets.rotation())?.authority ?? authority;
+      if (rotating !== authority) throw rotationUnfinished({ authority: rotating });
       return rotationPlan(rack, authority, membersOf(rack));
     },
     async propose(rack) {

@@ -17,29 +17,29 @@ function computer() {
   const clock = new VirtualClock();
   const largeFiles = { list: async () => [backupNameOf('lab', clock.now())], scratch: fail('it is damaged') };
   const ports = { files: new MemoryFiles(), clock, largeFiles };
-  const troubles = async () => {
+  const problemsOf = async () => {
     const backups = await readBackupFacts({ spec: { name: 'lab' }, stateDirectory: '/' }, ports);
     const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: '', talosconfig: '' });
     return evaluateStatus({ ...healthyCluster, backups }, next)
       .filter(isProblem)
       .map(({ kind, says }) => `${kind} ${says}`);
   };
-  return { ports: ports as never, troubles };
+  return { ports: ports as never, troubles: problemsOf };
 }
 
 it('reports a failed restore test', async () => {
-  const { ports, troubles } = computer();
+  const { ports, troubles: problemsOf } = computer();
   await expect(drillRestore({ ...place, identities: [] }, ports)).rejects.toThrow('it is damaged');
-  expect(await troubles()).toEqual([expect.stringMatching(/^backup-drill-failed .*it is damaged/)]);
+  expect(await problemsOf()).toEqual([expect.stringMatching(/^backup-drill-failed .*it is damaged/)]);
 });
 
 it('reports a failed upload until a later one succeeds', async () => {
-  const { ports, troubles } = computer();
+  const { ports, troubles: problemsOf } = computer();
   const backup = { path: '/backups/a', from: { isHealthy: false } } as never;
   const settle = (openBucket: () => Promise<undefined>) =>
-    uploadAndPrune({ ...place, backup, keep: {}, keepCopies: {}, openBucket, tell: () => undefined }, ports);
+    uploadAndPrune({ ...place, backup, keep: {}, bucketRetention: {}, openBucket, tell: () => undefined }, ports);
   await expect(settle(fail('the key is refused'))).rejects.toThrow('refused');
-  expect(await troubles()).toEqual([expect.stringMatching(/^backup-copy-failed .*the key is refused/)]);
+  expect(await problemsOf()).toEqual([expect.stringMatching(/^backup-copy-failed .*the key is refused/)]);
   await settle(async () => undefined);
-  expect(await troubles()).toEqual([]);
+  expect(await problemsOf()).toEqual([]);
 });

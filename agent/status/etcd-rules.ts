@@ -56,13 +56,13 @@ export const etcdRules: readonly StatusRule[] = [
       const away = voters.filter(({ voice }) => voice === undefined);
       const machines = away.map(({ name }) => name);
       if (!isNoResponse(facts.kubernetes) && away.some(({ machine }) => isTimeout(machine?.etcd))) {
-        const says = `etcd has no leader on ${namesOf(answering)} and timed out on ${namesOf(away)}, but Kubernetes responds: quorum is unknown.`;
-        return [{ severity: 'warning', machines, isUnknown: true, says, next: retryWithLongerTimeout(next) }];
+        const message = `etcd has no leader on ${namesOf(answering)} and timed out on ${namesOf(away)}, but Kubernetes responds: quorum is unknown.`;
+        return [{ severity: 'warning', machines, isUnknown: true, says: message, next: retryWithLongerTimeout(next) }];
       }
-      const says =
+      const message =
         `etcd quorum lost: ${answering.length}/${voters.length} members reachable, ${majority} required. Nothing in the ` +
         `cluster can change without at least ${majority - answering.length} of ${namesOf(away)}.`;
-      return [{ machines, says, next: next.rackwright('recover', '--dry-run') }];
+      return [{ machines, says: message, next: next.rackwright('recover', '--dry-run') }];
     },
   },
   {
@@ -74,8 +74,8 @@ export const etcdRules: readonly StatusRule[] = [
       const answering = members.filter(({ isLearner, voice }) => !isLearner && voice !== undefined);
       const [first] = answering;
       if (hasLeader || first?.machine === undefined || answering.length < majority) return [];
-      const says = `etcd has no leader with ${plural(answering.length, 'member')} reachable: an election is in progress, or the members cannot reach each other.`;
-      return [{ says, next: talosctl(first.machine.address, 'logs etcd') }];
+      const message = `etcd has no leader with ${plural(answering.length, 'member')} reachable: an election is in progress, or the members cannot reach each other.`;
+      return [{ says: message, next: talosctl(first.machine.address, 'logs etcd') }];
     },
   },
   {
@@ -109,11 +109,11 @@ export const etcdRules: readonly StatusRule[] = [
         .filter(({ voice }) => voice?.hasLeader !== true)
         .map(({ name, machine, voice }): StatusProblem => {
           if (isTimeout(machine?.etcd)) {
-            const says = `etcd on ${name} timed out, so it is unknown whether it votes; without it, ${rest}.`;
-            return { ...aboutMachine(name), isUnknown: true, says, next: retryWithLongerTimeout(next) };
+            const message = `etcd on ${name} timed out, so it is unknown whether it votes; without it, ${rest}.`;
+            return { ...aboutMachine(name), isUnknown: true, says: message, next: retryWithLongerTimeout(next) };
           }
-          const says = `${name} is not participating in etcd${voice === undefined ? '' : ': it cannot reach the other members'}; ${rest}.`;
-          const problem = { ...aboutMachine(name), says };
+          const message = `${name} is not participating in etcd${voice === undefined ? '' : ': it cannot reach the other members'}; ${rest}.`;
+          const problem = { ...aboutMachine(name), says: message };
           if (machine === undefined) return { ...problem, next: talosctl(addressOfAny(members), 'etcd members') };
           if (!isNoResponse(machine.talos)) return { ...problem, next: talosctl(machine.address, 'service etcd') };
           return activeRunOf(facts) === undefined ? { ...problem, next: rackwright('recover', '--dry-run') } : problem;
@@ -126,8 +126,8 @@ export const etcdRules: readonly StatusRule[] = [
     severity: 'warning',
     find(facts, next) {
       const { hasLeader, isListed } = etcdMembership(facts);
-      const says = 'etcd has a leader, but no member returned the member list.';
-      return hasLeader && !isListed ? [{ isUnknown: true, says, next: retryWithLongerTimeout(next) }] : [];
+      const message = 'etcd has a leader, but no member returned the member list.';
+      return hasLeader && !isListed ? [{ isUnknown: true, says: message, next: retryWithLongerTimeout(next) }] : [];
     },
   },
   {

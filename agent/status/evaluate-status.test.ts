@@ -23,7 +23,7 @@ import {
 } from './testing/healthy-cluster.ts';
 
 const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: 'lab.kubeconfig', talosconfig: 'lab.talosconfig' });
-const troubles = (change: Partial<ClusterFacts>) =>
+const problemsOf = (change: Partial<ClusterFacts>) =>
   evaluateStatus({ ...healthyCluster, ...change }, next)
     .filter(isProblem)
     .map(({ kind, says, next: command = '' }) => [kind, says, command].join(' | '));
@@ -225,7 +225,7 @@ describe('evaluateStatus', () => {
   });
 
   it('reports lost quorum first, suggests recover, and suggests removing no member', () => {
-    const all = troubles({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: noResponse });
+    const all = problemsOf({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: noResponse });
     expect(all[0]).toMatch(
       /^etcd-majority-lost \| .* 1\/3 members reachable, 2 required\..* at least 1 of cp-2, cp-3.* \| rackwright recover lab.yaml --dry-run$/,
     );
@@ -239,7 +239,7 @@ describe('evaluateStatus', () => {
   });
 
   it.each(cases)('suggests a next command when %s', (_what, change, line) => {
-    expect(troubles(change)[0]).toMatch(line);
+    expect(problemsOf(change)[0]).toMatch(line);
   });
 
   it('suggests only valid commands, also with a state directory', async () => {
@@ -259,7 +259,7 @@ describe('evaluateStatus', () => {
 
   it('reports a NotReady node once, with the reason from Kubernetes', () => {
     const talos = { ...running, isReady: false, unmetConditions: ['nodeReady: node "node-1" status is not ready'] };
-    const lines = troubles({
+    const lines = problemsOf({
       machines: [...machines().slice(0, 3), { ...worker, talos }],
       kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'Node node-1: no' }) },
     });
@@ -268,7 +268,7 @@ describe('evaluateStatus', () => {
 
   it('is not OK while Talos reports a machine as not ready and Kubernetes disagrees', () => {
     const talos = { ...running, isReady: false, unmetConditions: ['nodeReady: node "node-1" status is not ready'] };
-    expect(troubles({ machines: machines().with(3, { ...worker, talos }) })).toEqual([
+    expect(problemsOf({ machines: machines().with(3, { ...worker, talos }) })).toEqual([
       expect.stringMatching(/^machine-not-ready/),
     ]);
   });
@@ -318,17 +318,17 @@ describe('evaluateStatus', () => {
       kubernetes: noResponse,
       memory: { ...memory, isInstalling: true },
     };
-    expect(troubles(facts)).toEqual([expect.stringMatching(/^install-unfinished \| .* \| rackwright up lab.yaml$/)]);
+    expect(problemsOf(facts)).toEqual([expect.stringMatching(/^install-unfinished \| .* \| rackwright up lab.yaml$/)]);
   });
 
   it('reports one problem for a machine that has lost its config', () => {
     const talos = { stage: 'maintenance', isReady: false, unmetConditions: [], version: '' };
-    expect(troubles({ machines: [...machines().slice(0, 3), { ...worker, talos }] })).toHaveLength(1);
+    expect(problemsOf({ machines: [...machines().slice(0, 3), { ...worker, talos }] })).toHaveLength(1);
   });
 
   it('reports no problem for work in progress or a routine Flux reconciliation', () => {
     const unfinished = [{ id: 'upgrade/cp-1' }];
     const busy = { nodes, flux: { kind: 'busy', reason: 'Reconciling' } as const };
-    expect(troubles({ memory: { ...memory, unfinished }, workingPid: 7, kubernetes: busy })).toEqual([]);
+    expect(problemsOf({ memory: { ...memory, unfinished }, workingPid: 7, kubernetes: busy })).toEqual([]);
   });
 });

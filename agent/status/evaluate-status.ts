@@ -28,7 +28,7 @@ const statusRules: readonly StatusRule[] = [
 export function evaluateStatus(facts: ClusterFacts, next: NextCommands): readonly StatusLine[] {
   // During the first install the machines are still at other addresses, so being unreachable is not a problem.
   const isInstalling = responseOf(facts.memory)?.isInstalling === true;
-  const troubles = (isInstalling ? localStateRules : statusRules).flatMap(
+  const problems = (isInstalling ? localStateRules : statusRules).flatMap(
     ({ kind, part, severity, find }): StatusLine[] =>
       // A quoted message may already end in a period.
       find(facts, next).map((problem) => ({
@@ -43,11 +43,11 @@ export function evaluateStatus(facts: ClusterFacts, next: NextCommands): readonl
     const summary = summaryOf[part](facts);
     if (summary === undefined) return [];
     const { says, isComplete = true } = summary;
-    const isHealthy = isComplete && !troubles.some((line) => line.part === part && isProblem(line));
+    const isHealthy = isComplete && !problems.some((line) => line.part === part && isProblem(line));
     return [{ severity: isHealthy ? 'ok' : 'notice', part, kind: 'summary', says }];
   });
   const rankOf = ({ severity }: StatusLine) => severities.indexOf(severity);
-  return [...troubles, ...summaries].toSorted((one, other) => rankOf(one) - rankOf(other));
+  return [...problems, ...summaries].toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
 /** Whether the line needs action from the operator. */
@@ -73,11 +73,11 @@ const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => Summary |
     return countOf(voting, voters, `members healthy, quorum ${majority}`);
   },
   machines({ machines, talosVersion }) {
-    const well = machines.filter((machine) => {
+    const healthy = machines.filter((machine) => {
       const talos = responseOf(machine.talos);
       return talos?.stage === 'running' && talos.isReady && talos.version === talosVersion;
     });
-    return countOf(well.length, machines.length, `machines are ready and run Talos ${talosVersion}`);
+    return countOf(healthy.length, machines.length, `machines are ready and run Talos ${talosVersion}`);
   },
   kubernetes({ kubernetes }) {
     const nodes = responseOf(kubernetes)?.nodes;
@@ -90,7 +90,7 @@ const summaryOf: Readonly<Record<ClusterPart, (facts: ClusterFacts) => Summary |
     if (volumes.length === 0) return { says: 'LINSTOR has no volumes.' };
     const count = (some: typeof volumes) => new Set(some.map(({ name }) => name)).size;
     return countOf(
-      count(volumes.filter(({ troubles }) => troubles.length === 0)),
+      count(volumes.filter(({ troubles: problems }) => problems.length === 0)),
       count(volumes),
       'volumes are healthy',
     );

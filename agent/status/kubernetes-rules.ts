@@ -11,8 +11,8 @@ export const kubernetesRules: readonly StatusRule[] = [
     find({ kubernetes, machines }, commands) {
       if (!isNoResponse(kubernetes)) return [];
       if (isTimeout(kubernetes)) {
-        const says = `The Kubernetes API ${kubernetes.silence}: the state of nodes, Flux and storage is unknown.`;
-        return [{ severity: 'warning', isUnknown: true, says, next: retryWithLongerTimeout(commands) }];
+        const message = `The Kubernetes API ${kubernetes.silence}: the state of nodes, Flux and storage is unknown.`;
+        return [{ severity: 'warning', isUnknown: true, says: message, next: retryWithLongerTimeout(commands) }];
       }
       const { rackwright, talosctl } = commands;
       const there = machines.find(({ role, talos }) => role === 'controlplane' && responseOf(talos) !== undefined);
@@ -29,9 +29,9 @@ export const kubernetesRules: readonly StatusRule[] = [
     severity: 'warning',
     find({ kubernetes, machines }, { kubectl }) {
       // An unreachable machine is already reported, and Kubernetes has nothing to add.
-      const silent = new Set(machines.filter(({ talos }) => isNoResponse(talos)).map(({ name }) => name));
+      const unreachable = new Set(machines.filter(({ talos }) => isNoResponse(talos)).map(({ name }) => name));
       return (responseOf(kubernetes)?.nodes ?? []).flatMap(({ name, problem }) =>
-        problem === undefined || silent.has(name)
+        problem === undefined || unreachable.has(name)
           ? []
           : [{ ...aboutMachine(name), says: `${problem}.`, next: kubectl(`describe node ${name}`) }],
       );
@@ -121,6 +121,6 @@ function explainCordon(
         }
       : { severity: 'notice', says: `${name} is cordoned by the running operation (${run}).` };
   }
-  const says = `${name} is cordoned (SchedulingDisabled).`;
-  return run === undefined ? { says, next: kubectl(`uncordon ${name}`) } : { says };
+  const message = `${name} is cordoned (SchedulingDisabled).`;
+  return run === undefined ? { says: message, next: kubectl(`uncordon ${name}`) } : { says: message };
 }

@@ -136,8 +136,8 @@ export const machineRules: readonly StatusRule[] = [
     find: ({ machines, talosVersion }, { rackwright }) =>
       machines.flatMap(({ name, talos }) => {
         if (isNoResponse(talos) || talos.stage === 'maintenance' || talos.version === talosVersion) return [];
-        const says = `${name} runs Talos ${talos.version}, but the rack file specifies ${talosVersion}.`;
-        return [{ ...aboutMachine(name), says, next: rackwright('upgrade', '--dry-run') }];
+        const message = `${name} runs Talos ${talos.version}, but the rack file specifies ${talosVersion}.`;
+        return [{ ...aboutMachine(name), says: message, next: rackwright('upgrade', '--dry-run') }];
       }),
   },
   {
@@ -156,16 +156,16 @@ export const machineRules: readonly StatusRule[] = [
 
 /** Suggests nothing irreversible: `recover` diagnoses first, and starts with what can be undone. */
 function explainUnreachable(name: string, talos: NoResponse, facts: ClusterFacts, next: NextCommands): StatusProblem {
-  const says = `${name} is unreachable: ${talos.silence}.`;
+  const message = `${name} is unreachable: ${talos.silence}.`;
   const run = activeRunOf(facts);
-  if (run !== undefined) return { says: `${says} An operation (${run}) is in progress and may be rebooting it.` };
+  if (run !== undefined) return { says: `${message} An operation (${run}) is in progress and may be rebooting it.` };
   const inspect = isTimeout(talos) ? retryWithLongerTimeout(next) : next.rackwright(`describe machine ${name}`);
   const node = nodeOf(facts, name);
   if (node !== undefined && isKubeletAlive(node))
-    return { says: `${says} Its kubelet reported to Kubernetes within the last minute.`, next: inspect };
-  if (talos.isExplained || (isTimeout(talos) && node === undefined)) return { says, next: inspect };
+    return { says: `${message} Its kubelet reported to Kubernetes within the last minute.`, next: inspect };
+  if (talos.isExplained || (isTimeout(talos) && node === undefined)) return { says: message, next: inspect };
   return {
-    says: `${says} Power it on, or recover the cluster without it.`,
+    says: `${message} Power it on, or recover the cluster without it.`,
     next: next.rackwright('recover', '--dry-run'),
   };
 }

@@ -22,7 +22,7 @@ export async function readJournalFacts(
     return {
       isInstalling: memory.hasKeys() && !memory.hasCluster(),
       // A cluster that was installed elsewhere has no install records, so every machine counts as installed.
-      installed: new Set(memory.hasCluster() ? names.filter((name) => memory.installOf(name).isBegun) : names),
+      installed: new Set(memory.hasCluster() ? names.filter((name) => memory.installOf(name).wasStarted) : names),
       isRestoring: memory.restore.stage() !== undefined,
       frozen: memory.frozenMachines(),
       removed: memory.removedMachines(),

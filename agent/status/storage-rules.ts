@@ -26,7 +26,7 @@ export const storageRules: readonly StatusRule[] = [
     find({ storage }, { rackwright }) {
       const [first, ...more] = new Set(
         (responseOf(storage) ?? []).flatMap(({ kind, name, troubles }) =>
-          troubles.map((trouble) => `LINSTOR ${kind} ${name}: ${trouble}`),
+          troubles.map((problem) => `LINSTOR ${kind} ${name}: ${problem}`),
         ),
       );
       if (first === undefined) return [];

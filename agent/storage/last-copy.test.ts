@@ -25,9 +25,9 @@ const lags = fc.tuple(fc.nat(4), fc.nat(4), fc.nat(4));
  */
 function* live(names: readonly string[], moments: readonly Moment[], behind: readonly number[]) {
   const copies = new DrbdReplicas(names);
-  const said = new Map<string, Replica[]>(names.map((name) => [name, [copies.replicaOn(name)]]));
+  const replicasByNode = new Map<string, Replica[]>(names.map((name) => [name, [copies.replicaOn(name)]]));
   const offline = new Set<string>();
-  const shown = (name: string, at: number) => said.get(name)?.slice(-1 - (behind[at] ?? 0))[0] ?? [];
+  const shown = (name: string, at: number) => replicasByNode.get(name)?.slice(-1 - (behind[at] ?? 0))[0] ?? [];
   for (const events of moments) {
     for (const { kind, from, to } of events) {
       const one = names[from % names.length] ?? '';
@@ -35,7 +35,7 @@ function* live(names: readonly string[], moments: readonly Moment[], behind: rea
       if (kind !== 'satellite') copies[kind](one, other);
       else if (!offline.delete(one)) offline.add(one);
     }
-    for (const name of names) if (!offline.has(name)) said.get(name)?.push(copies.replicaOn(name));
+    for (const name of names) if (!offline.has(name)) replicasByNode.get(name)?.push(copies.replicaOn(name));
     const nodes = names.map((name) => ({ name, connection: offline.has(name) ? 'OFFLINE' : 'ONLINE', flags: [] }));
     yield { copies, reading: { pools: [], nodes, replicas: names.flatMap(shown) } satisfies StorageReading };
   }
@@ -48,17 +48,19 @@ it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
     const seen = { free: 0, endangered: 0 };
     const moments = fc.array(fc.oneof(fc.constant<Moment>([]), moment), { maxLength: 30, size: 'max' });
     const property = fc.property(moments, lags, (all, behind) => {
-      const looks: (StorageSample & { readonly written: readonly number[] })[] = [];
+      const samples: (StorageSample & { readonly written: readonly number[] })[] = [];
       for (const { copies, reading } of live(names, all, behind)) {
-        looks.push({ at: seconds(looks.length * 5), reading, written: [...copies.written] });
+        samples.push({ at: seconds(samples.length * 5), reading, written: [...copies.written] });
         for (const gone of names) {
-          const isKept = (write: number) => names.some((name) => name !== gone && copies.has(name, write));
-          if (!copies.written.every(isKept)) seen.endangered += 1;
+          const isRetained = (write: number) => names.some((name) => name !== gone && copies.has(name, write));
+          if (!copies.written.every(isRetained)) seen.endangered += 1;
           // The gate may start at any sample and runs until it has a verdict.
-          const since = looks.findLastIndex((_, at) => evaluateNodeDowntime(looks.slice(at), gone).kind !== 'look-on');
-          if (since < 0 || evaluateNodeDowntime(looks.slice(since), gone).kind !== 'free') continue;
+          const since = samples.findLastIndex(
+            (_, at) => evaluateNodeDowntime(samples.slice(at), gone).kind !== 'look-on',
+          );
+          if (since < 0 || evaluateNodeDowntime(samples.slice(since), gone).kind !== 'free') continue;
           seen.free += 1;
-          if (!looks[since]?.written.every(isKept)) return false;
+          if (!samples[since]?.written.every(isRetained)) return false;
         }
       }
       return true;

@@ -15,7 +15,7 @@ async function report(from: string, to: string, over?: Millis) {
   };
   const client = {
     list: async () => [{ metadata: { name: 'linstor-controller' } }],
-    askService: async ({ path }: { path: keyof typeof names }) =>
+    getFromService: async ({ path }: { path: keyof typeof names }) =>
       JSON.parse(
         JSON.stringify(linstorAnswer(names[path])).replace(from, clock.monotonic() === 0 ? from : to),
       ) as unknown,

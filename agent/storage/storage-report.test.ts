@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { drbdReading, linstorReading } from '../../test/recorded/recorded-storage.ts';
 import { storageReport } from './storage-report.ts';
 
-const troubled = (...names: Parameters<typeof linstorReading>) =>
+const withProblems = (...names: Parameters<typeof linstorReading>) =>
   storageReport(linstorReading(...names)).flatMap(({ kind, name, node, troubles }) =>
     troubles.length === 0 ? [] : [`${kind} ${name} ${node}`],
   );
@@ -28,15 +28,15 @@ describe('storageReport', () => {
   });
 
   it('lists problems first', () => {
-    expect(troubled('view-resources-one-satellite-offline', 'nodes-one-offline')).toEqual([
+    expect(withProblems('view-resources-one-satellite-offline', 'nodes-one-offline')).toEqual([
       ...['volume vol1 n1', 'volume vol1 n2', 'volume vol1 n3', 'node n2 n2', 'node n3 n3'],
     ]);
   });
 
   it('sorts by severity: no UpToDate replica, split brain, full pool, lost connection, resync', () => {
-    const well = linstorReading('view-resources-2-plus-tiebreaker');
+    const healthy = linstorReading('view-resources-2-plus-tiebreaker');
     const volumes = {
-      well,
+      well: healthy,
       filling: linstorReading('view-resources-syncing'),
       cut: drbdReading('06'),
       split: drbdReading('17'),
@@ -47,8 +47,8 @@ describe('storageReport', () => {
         .filter((one) => resource !== 'split' || one.resource === 'r1')
         .map((one) => ({ ...one, resource })),
     );
-    const pools = well.pools.slice(0, 1).map((pool) => ({ ...pool, name: 'full', freeBytes: 1e6 }));
-    const names = new Set(storageReport({ ...well, pools, replicas }).map(({ name }) => name));
+    const pools = healthy.pools.slice(0, 1).map((pool) => ({ ...pool, name: 'full', freeBytes: 1e6 }));
+    const names = new Set(storageReport({ ...healthy, pools, replicas }).map(({ name }) => name));
     expect([...names].slice(0, 6)).toEqual(['unfilled', 'split', 'full', 'cut', 'filling', 'well']);
   });
 

@@ -43,7 +43,7 @@ function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): L
   const diskfulCount = replicas.filter(({ isDiskless }) => !isDiskless).length;
   const isAlone = diskfulCount < 2 && replicas.some(({ hasDrbd }) => hasDrbd);
   const findings = resourceFindings(replicas, nodes);
-  const troubles = [
+  const problems = [
     ...findings.map(({ message }) => message),
     ...(isAlone ? ['the volume has no second DRBD replica'] : []),
   ];
@@ -53,7 +53,7 @@ function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): L
       ...{ kind: 'volume', name: replica.resource, node: replica.node, state: stateOf(replica) },
       sees: Object.fromEntries(peers.map((peer) => [peer.node, linkStateOf(replica, peer)])),
       seenAs: Object.fromEntries(peers.map((peer) => [peer.node, linkStateOf(peer, replica)])),
-      troubles,
+      troubles: problems,
     };
   });
   return { lines, isStandAlone: findings.some(({ isStandAlone }) => isStandAlone) };

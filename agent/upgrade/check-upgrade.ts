@@ -55,12 +55,12 @@ export async function checkUpgrade(
   if ((await secrets.keys()) === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
   const memory = rackMemory(journal);
-  const machines = spec.machines.filter(({ name }) => !memory.hasCluster() || memory.installOf(name).isBegun);
+  const machines = spec.machines.filter(({ name }) => !memory.hasCluster() || memory.installOf(name).wasStarted);
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
   const pool = new TalosPool();
-  const look = readTalos(secrets, { pool, known: facts });
-  const [findNow, limit] = [machineFinder({ spec, rack: () => rack, look }), pLimit(queryLimit)];
+  const read = readTalos(secrets, { pool, known: facts });
+  const [findNow, limit] = [machineFinder({ spec, rack: () => rack, look: read }), pLimit(queryLimit)];
   const find: FindMachine = (entry, signal) => limit(findNow, entry, signal);
   const cache = new ReadCache(ports.clock);
   const fallback = temporaryKubeconfig(spec, secrets, ports);
@@ -75,7 +75,7 @@ export async function checkUpgrade(
     cluster,
     find,
     clock: ports.clock,
-    askEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
+    queryEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
     claim: clusterLock({ kube: cluster.kube, clock: ports.clock, own: 'a check' }),
   };
   try {
@@ -85,7 +85,7 @@ export async function checkUpgrade(
     return groupGateResults(answers.flat());
   } finally {
     finished.abort();
-    look.close();
+    read.close();
     pool.close();
   }
 }

@@ -26,12 +26,12 @@ describe('a saved upgrade plan', () => {
   it('is reported once for all its parts, with the command that applies it', async () => {
     const events: Event[] = [];
     const readText = () => readFile('examples/three-nodes/rack.yaml', 'utf8');
-    const { judgePlan, finish } = savePlans(
+    const { validatePlan, finish } = savePlans(
       { path: 'lab.plan.json', rackFilePath: 'rack.yaml', flags: {} },
       { rackFile: { spec: {} } as RackOptions['rackFile'], emit: (event) => events.push(event) },
       { files: { readText, writeAtomically: async () => undefined }, clock: { now: () => new Date(0) } },
     );
-    for (const plan of [planned, planOf(), planOf()]) await judgePlan?.(plan);
+    for (const plan of [planned, planOf(), planOf()]) await validatePlan?.(plan);
     expect(finish({ kind: 'shown', steps: 2 })).toMatchObject({ next: 'rackwright apply lab.plan.json' });
     expect(events).toMatchObject([{ type: 'file.written', path: 'lab.plan.json' }]);
   });

@@ -16,7 +16,7 @@ const notAsPlanned = defineFault<{ path: string; changes: readonly string[] }>('
   remedy: () => 'Check that these changes are expected, then create a new plan: rackwright plan upgrade RACK.yaml',
 });
 
-type PlanHook = Pick<RackOptions, 'judgePlan'>;
+type PlanHook = Pick<RackOptions, 'validatePlan'>;
 
 /** Saves each plan of a run to a file, for `enforceSavedPlan`. `finish` reports the file once all are saved. */
 export function savePlans(
@@ -30,7 +30,7 @@ export function savePlans(
 ): PlanHook & { readonly finish: (outcome: RunOutcome) => RunOutcome } {
   const plans: PlanView[] = [];
   return {
-    async judgePlan(plan) {
+    async validatePlan(plan) {
       plans.push(plan);
       const text = await renderUpgradePlan(
         {
@@ -67,7 +67,7 @@ export function enforceSavedPlan(
   const changed = `${rackFile.file} has changed${file.rackFile.relativePath === undefined ? legacyPlanNote : ''}`;
   let isSame: boolean | undefined;
   return {
-    async judgePlan(plan) {
+    async validatePlan(plan) {
       // Checked once: later parts run from the rack file as it was loaded, even if it is edited meanwhile.
       isSame ??= await isSameRackFile(file.rackFile, rack, files);
       const changes = isSame ? changesSince(left.shift(), plan) : [changed];

@@ -35,9 +35,9 @@ export async function renderUpgradePlan(
   file: Omit<UpgradePlanFile, 'apiVersion' | 'kind'>,
   form: 'json' | 'yaml',
 ): Promise<string> {
-  const whole = { ...head, ...file };
-  const sealed = { ...whole, digest: await digestOf(whole) };
-  return form === 'json' ? `${JSON.stringify(sealed, undefined, 2)}\n` : stringify(sealed);
+  const content = { ...head, ...file };
+  const withDigest = { ...content, digest: await digestOf(content) };
+  return form === 'json' ? `${JSON.stringify(withDigest, undefined, 2)}\n` : stringify(withDigest);
 }
 
 /**

@@ -12,10 +12,16 @@ const written = ['NODE_ENV'];
 
 describe('the environment variable reference', () => {
   it('lists exactly the variables that are read', () => {
-    const asked = /(?:\benv\[|\bisSet\()'([A-Z][A-Z_]+)'|'(LC_[A-Z]+|LANG)'/g;
-    const read = new Set(sources.flatMap((text) => [...text.matchAll(asked)].map(([, one, other]) => one ?? other)));
-    const told = [...page.matchAll(/^\|([^|]+)\|/gm)].flatMap(([, cell = '']) => cell.match(/[A-Z][A-Z_]+/g) ?? []);
-    expect([...new Set(told)].toSorted()).toEqual([...read].filter((name) => !written.includes(name ?? '')).toSorted());
+    const envPattern = /(?:\benv\[|\bisSet\()'([A-Z][A-Z_]+)'|'(LC_[A-Z]+|LANG)'/g;
+    const read = new Set(
+      sources.flatMap((text) => [...text.matchAll(envPattern)].map(([, one, other]) => one ?? other)),
+    );
+    const documented = [...page.matchAll(/^\|([^|]+)\|/gm)].flatMap(
+      ([, cell = '']) => cell.match(/[A-Z][A-Z_]+/g) ?? [],
+    );
+    expect([...new Set(documented)].toSorted()).toEqual(
+      [...read].filter((name) => !written.includes(name ?? '')).toSorted(),
+    );
   });
 
   it('is not bypassed by another way of reading the environment', () => {

@@ -6,28 +6,28 @@ import { handleInterrupts } from './handle-interrupts.ts';
 describe('handleInterrupts', () => {
   it('pauses on the first interrupt, stops on the second and exits on the third', () => {
     let interrupt = (_: boolean) => {};
-    const said: string[] = [];
+    const output: string[] = [];
     const leaving = handleInterrupts(
       {
         onInterrupt: (callback) => {
           interrupt = callback;
-          return () => said.push('forgotten');
+          return () => output.push('forgotten');
         },
         exit: (code) => {
           throw new Error(`exit ${code}`);
         },
         clock: new VirtualClock(),
       },
-      () => said.push('first'),
+      () => output.push('first'),
     );
-    expect([leaving.pause.aborted, leaving.stop.aborted, said]).toEqual([false, false, []]);
+    expect([leaving.pause.aborted, leaving.stop.aborted, output]).toEqual([false, false, []]);
     interrupt(false);
-    expect([leaving.pause.aborted, leaving.stop.aborted, said]).toEqual([true, false, ['first']]);
+    expect([leaving.pause.aborted, leaving.stop.aborted, output]).toEqual([true, false, ['first']]);
     interrupt(false);
-    expect([leaving.pause.aborted, leaving.stop.aborted, said]).toEqual([true, true, ['first']]);
+    expect([leaving.pause.aborted, leaving.stop.aborted, output]).toEqual([true, true, ['first']]);
     expect(() => interrupt(false)).toThrow('exit 130');
     leaving.forget();
-    expect(said).toEqual(['first', 'forgotten']);
+    expect(output).toEqual(['first', 'forgotten']);
   });
 
   it('exits within ten seconds of SIGTERM, and stops escalating once the command has ended', async () => {

@@ -24,7 +24,7 @@ export interface HostFactsInput {
 }
 
 /** Image Factory timeout. A factory that responds more slowly could not deliver 100 MB images either. */
-const patience = seconds(10);
+const waitTimeout = seconds(10);
 
 const architectures = ['amd64', 'arm64'] as const;
 
@@ -53,11 +53,11 @@ export async function readHostFacts(
     const path = spec?.boot.uki[architecture];
     return path === undefined ? [] : [{ architecture, path: resolve(directory, path) }];
   });
-  const site =
+  const assetConfig =
     spec?.boot.assets === undefined
       ? undefined
       : rackAssets({ spec, directory, cache: new AssetCache(cacheDirectory, world) }).site;
-  const cache = site && (await listAssets(site, files));
+  const cache = assetConfig && (await listAssets(assetConfig, files));
   const ipxe = spec?.boot.ipxe;
   const loaders = await findLoaders(files, ipxe === undefined ? undefined : resolve(directory, ipxe));
   return {
@@ -83,7 +83,9 @@ export async function readHostFacts(
             missing: cache.filter(({ isCached }) => !isCached).map(({ asset }) => asset.key),
           },
         }),
-    ...(site === undefined || cache === undefined ? {} : { factory: await factoryOf(site.factory, cache, world) }),
+    ...(assetConfig === undefined || cache === undefined
+      ? {}
+      : { factory: await factoryOf(assetConfig.factory, cache, world) }),
     loaders: {
       found: loaders,
       architectures: spec === undefined ? architectures : architecturesOf(spec),
@@ -113,7 +115,7 @@ async function factoryOf(
   world: World,
 ): Promise<NonNullable<HostFacts['factory']>> {
   if (cache.every(({ isCached }) => isCached)) return { origin, isNeeded: false };
-  const why = await probeFactory(origin, { ...world, patience: scaleTimeout(patience) });
+  const why = await probeFactory(origin, { ...world, waitTimeout: scaleTimeout(waitTimeout) });
   return { origin, isNeeded: true, ...(why === undefined ? {} : { why }) };
 }
 
@@ -126,8 +128,10 @@ const architecturesOf = ({ boot }: RackSpec) =>
  * without.
  */
 function wantsIpxe({ boot, machines, classes = {} }: RackSpec): boolean {
-  const ways = [boot, ...machines.map((one) => one.boot), ...Object.values(classes).map((one) => one.boot)];
-  return ways.some((way) => way?.through === 'ipxe' || way?.localDisk === 'exit' || way?.localDisk === 'sanboot');
+  const methods = [boot, ...machines.map((one) => one.boot), ...Object.values(classes).map((one) => one.boot)];
+  return methods.some(
+    (method) => method?.through === 'ipxe' || method?.localDisk === 'exit' || method?.localDisk === 'sanboot',
+  );
 }
 
 /** Returns the free space of the folder, or of its nearest existing ancestor. */

@@ -36,7 +36,7 @@ export async function recordEvents(
   const network: string[] = [];
   let networkBytes = 0;
 
-  const keep = (event: StampedEvent, line: string) => {
+  const record = (event: StampedEvent, line: string) => {
     const key = keyOf(event);
     if (key !== undefined) {
       outline.delete(key);
@@ -71,7 +71,7 @@ export async function recordEvents(
     note(event) {
       if (isDisabled) return;
       const line = `${JSON.stringify(event)}\n`;
-      keep(event, line);
+      record(event, line);
       waiting.push(line);
       writing ??= write();
     },

@@ -34,8 +34,8 @@ export interface World {
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
-  readonly askHttp: FetchHttp;
-  readonly askPinned: FetchPinned;
+  readonly fetchHttp: FetchHttp;
+  readonly fetchPinned: FetchPinned;
   readonly knockUdp: ProbeUdp;
   readonly openHttp: OpenHttp;
   readonly findAwsCredentials?: FindAwsCredentials;

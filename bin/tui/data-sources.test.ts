@@ -9,7 +9,7 @@ it('shows a corrupt journal first, so that it does not look intact and short', a
   const world = new CliWorld();
   await world.files.writeAtomically('/state/journal.jsonl', 'no entry\n', 0o600);
   expect(await readPart({ part: 'journal', chosen: { stateDirectory: '/state' }, ...first }, world)).toMatchObject({
-    value: { rows: [{ id: 'broken', isTrouble: true }] },
+    value: { rows: [{ id: 'broken', isProblem: true }] },
   });
 });
 

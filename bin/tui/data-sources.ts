@@ -39,7 +39,7 @@ interface DataSource<Name extends DataPart> {
   readonly read: (
     chosen: SelectedRack,
     world: World,
-    asked: ReadRequest,
+    request: ReadRequest,
   ) => Promise<RackFacts[Name]['value'] | undefined>;
 }
 
@@ -140,7 +140,7 @@ export const sources: { readonly [Name in DataPart]: DataSource<Name> } = {
       const first =
         fault === undefined
           ? []
-          : [{ id: 'broken', cells: ['', 'broken', fault.message], machines: [], isTrouble: true }];
+          : [{ id: 'broken', cells: ['', 'broken', fault.message], machines: [], isProblem: true }];
       return { heads, rows: [...first, ...rows] };
     },
   },
@@ -158,10 +158,10 @@ export const sources: { readonly [Name in DataPart]: DataSource<Name> } = {
 const stateOf = ({ state }: Pick<SelectedRack, 'state'>) => (state === undefined ? {} : { state });
 
 /** Reads one part and returns its value, or the reason it is unavailable. */
-export async function readPart(asked: ReadRequest, world: World): Promise<Reading<unknown>> {
-  const { part, chosen } = asked;
+export async function readPart(request: ReadRequest, world: World): Promise<Reading<unknown>> {
+  const { part, chosen } = request;
   try {
-    const value = await sources[part].read(chosen, world, asked);
+    const value = await sources[part].read(chosen, world, request);
     if (value !== undefined) return { value };
     return part === 'places'
       ? {}
@@ -174,7 +174,7 @@ export async function readPart(asked: ReadRequest, world: World): Promise<Readin
 /** Converts a listing to the columns that its command prints without `-o wide`. */
 function toTable<Item>(
   { items, columns, nameOf }: Listing<Item>,
-  isTrouble: (item: Item) => boolean,
+  isProblem: (item: Item) => boolean,
   about: (item: Item) => readonly string[],
 ): Listed {
   const shown = columns.filter(({ isWide }) => isWide !== true);
@@ -184,7 +184,7 @@ function toTable<Item>(
       id: nameOf(item),
       cells: shown.map(({ cell }) => cell(item)),
       machines: about(item),
-      isTrouble: isTrouble(item),
+      isProblem: isProblem(item),
     })),
   };
 }

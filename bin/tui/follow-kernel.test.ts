@@ -5,14 +5,14 @@ import { followKernel } from './follow-kernel.ts';
 
 it('keeps the last lines of a rebooting machine until new ones arrive, and reports the disconnect', async () => {
   const leaving = new AbortController();
-  const told: Reading<readonly string[]>[] = [];
+  const readings: Reading<readonly string[]>[] = [];
   const lives = [['panic'], [], ['Linux']];
   const read = async (onLine: (line: string) => void) => {
     for (const line of lives.shift() ?? []) onLine(line);
     if (lives.length === 0) leaving.abort();
     throw new Error('no answer');
   };
-  await followKernel(read, (reading) => told.push(reading), new VirtualClock(), leaving.signal);
-  const silent = { value: ['panic'], problem: expect.stringContaining('no answer') as string };
-  expect(told).toEqual([{ value: ['panic'] }, silent, silent, { value: ['Linux'] }]);
+  await followKernel(read, (reading) => readings.push(reading), new VirtualClock(), leaving.signal);
+  const unreachable = { value: ['panic'], problem: expect.stringContaining('no answer') as string };
+  expect(readings).toEqual([{ value: ['panic'] }, unreachable, unreachable, { value: ['Linux'] }]);
 });

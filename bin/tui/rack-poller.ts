@@ -98,10 +98,10 @@ export class RackPoller {
     // An unknown machine is identified by its MAC address, and there are no credentials for reading its log.
     if (this.#kernel === undefined || machine === undefined || rackFile === undefined || machine.includes(':')) return;
     const { signal } = this.#kernel.following;
-    const wishes = { follow: true, tail: -1, signal, ...(state === undefined ? {} : { state }) };
+    const options = { follow: true, tail: -1, signal, ...(state === undefined ? {} : { state }) };
     const read = async (onLine: (line: string) => void) => {
       const { readLog } = await import('../actions/inspect/logs.ts');
-      await readLog(machine, rackFile, { ...wishes, onLine }, this.#world);
+      await readLog(machine, rackFile, { ...options, onLine }, this.#world);
     };
     void followKernel(read, (kernel) => this.#change({ kernel }), this.#world.clock, signal);
   }

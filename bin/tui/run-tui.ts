@@ -58,7 +58,7 @@ export async function showTui({ chosen, page, isReadOnly }: TuiOptions, world: W
   poller.choose(chosen);
   let browser = startNavigation(page);
 
-  const look = chooseRenderer({ isTty: true, noTui: false, env });
+  const style = chooseRenderer({ isTty: true, noTui: false, env });
   const now = () => millis(clock.now().getTime());
   const effects: KeyEffect[] = [];
   let pause = new AbortController();
@@ -69,12 +69,12 @@ export async function showTui({ chosen, page, isReadOnly }: TuiOptions, world: W
   };
   out.on('resize', redraw);
   const terminal = await openTerminal(
-    { out, input, clock, ...look },
+    { out, input, clock, ...style },
     (key) => {
       const pressed = pressKey(browser, key, {
         facts: poller.facts,
         now: now(),
-        look,
+        look: style,
         rowsOnPage: terminal.rowsOnPage(),
       });
       browser = pressed.browser;

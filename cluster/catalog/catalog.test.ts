@@ -75,7 +75,7 @@ describe('the catalog', () => {
       ),
     );
     expect(defining.map(({ id }) => id)).toContain('kubevirt');
-    expect(defining.filter(({ isKept }) => !isKept).map(({ id }) => id)).toEqual([]);
+    expect(defining.filter(({ isRetained }) => !isRetained).map(({ id }) => id)).toEqual([]);
   });
 
   it('detects a value that a chart does not define', () => {

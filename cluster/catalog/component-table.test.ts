@@ -26,7 +26,7 @@ const rowOf = (one: Component) => {
     license,
     needs.join(', '),
     one === flux ? 'always' : (smallestProfile(one) ?? 'by `with`'),
-    one.isKept ? 'stays' : 'is pruned',
+    one.isRetained ? 'stays' : 'is pruned',
   ];
 };
 

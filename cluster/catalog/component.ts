@@ -47,7 +47,7 @@ export interface Component {
   /**
    * Removing it would destroy data, VMs or the network, so Flux leaves it running when it is removed from the platform.
    */
-  readonly isKept?: true;
+  readonly isRetained?: true;
   /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
 }

@@ -35,7 +35,7 @@ export function instanceFiles(
   ];
   const kustomizations = parts.map(({ part: { minutes, ...part }, at }) => {
     // Deleting the folder must not delete data, so Flux leaves the objects running.
-    const component = { isKept: true, ...(minutes === undefined ? {} : { minutes }) } as const;
+    const component = { isRetained: true, ...(minutes === undefined ? {} : { minutes }) } as const;
     return layerKustomization({ ...part, component }, pathOf(at), kind, 'tenants');
   });
   return [

@@ -7,7 +7,7 @@ import { referenceTo } from './read-objects.ts';
 
 /** What Flux needs to know about a layer, or any other set of objects that is applied and checked as a unit. */
 export interface ApplyUnit extends Pick<Layer, 'id' | 'objects' | 'needs' | 'ready' | 'watches' | 'manifest'> {
-  readonly component: Pick<Component, 'minutes' | 'isKept'>;
+  readonly component: Pick<Component, 'minutes' | 'isRetained'>;
 }
 
 /** The Kustomization that applies a layer from `path` in the cluster's Flux source. */
@@ -35,7 +35,7 @@ export function layerKustomization(
       path,
       sourceRef: { kind: sourceKind, name: fluxNamespace },
       prune: true,
-      ...(component.isKept ? { deletionPolicy: 'Orphan' } : {}),
+      ...(component.isRetained ? { deletionPolicy: 'Orphan' } : {}),
       ...(needs.length === 0 ? {} : { dependsOn: needs.map((name) => ({ name })) }),
       // Flux waits either for everything that it applied or for an explicit list, not both.
       ...(watches.length === 0

@@ -8,34 +8,34 @@ import { platformLayers } from './layers.ts';
 import { readPlatform } from './read-platform.ts';
 
 const layers = platformLayers(rackWith({}));
-const judged = (readings: Readonly<Record<string, Readiness>>) =>
+const evaluateWith = (readings: Readonly<Record<string, Readiness>>) =>
   evaluatePlatform(layers, new Map(layers.map(({ id }) => [id, readings[id] ?? { kind: 'ready' }])));
 const waiting = (reason: string): Readiness => ({ kind: 'waiting', reason });
 
 describe('evaluatePlatform', () => {
   it('reports the dependency that a layer waits for and what blocks it', () => {
-    const said = judged({
+    const readings = evaluateWith({
       linstor: waiting('HelmRelease flux-system/linstor not found'),
       'snapshot-controller': waiting('DependencyNotReady'),
       'cert-manager-config': waiting('its webhook refuses'),
     });
-    expect(said.slice(0, 3).map(({ id, state, says }) => [id, state, says])).toEqual([
+    expect(readings.slice(0, 3).map(({ id, state, says }) => [id, state, says])).toEqual([
       ['cert-manager-config', 'busy', 'its webhook refuses'],
       ['snapshot-controller', 'waiting', 'waiting for cert-manager-config: its webhook refuses'],
       ['linstor', 'waiting', 'waiting for cert-manager-config: its webhook refuses'],
     ]);
-    expect(new Set(said.slice(3).map(({ state }) => state))).toEqual(new Set(['ready']));
+    expect(new Set(readings.slice(3).map(({ state }) => state))).toEqual(new Set(['ready']));
   });
 
   it('lists the root cause first and names the dependency chain', () => {
     const stalled: Readiness = { kind: 'stalled', reason: 'no such chart' };
-    const said = judged({ cilium: stalled, network: waiting('no pods'), metallb: waiting('-') });
-    expect(said.map(({ id, says }) => [id, says]).slice(0, 3)).toEqual([
+    const readings = evaluateWith({ cilium: stalled, network: waiting('no pods'), metallb: waiting('-') });
+    expect(readings.map(({ id, says }) => [id, says]).slice(0, 3)).toEqual([
       ['cilium', 'no such chart'],
       ['network', 'waiting for cilium: no such chart'],
       ['metallb', 'waiting for network, which is waiting for cilium: no such chart'],
     ]);
-    expect(said[0]?.state).toBe('failed');
+    expect(readings[0]?.state).toBe('failed');
   });
 });
 
@@ -44,14 +44,14 @@ describe('readPlatform', () => {
     { type: 'Ready', status: 'True' },
     { type: 'Available', status: 'True' },
   ];
-  const well = (apiVersion: string, kind: string, name: string): KubeObject => ({
+  const healthyObject = (apiVersion: string, kind: string, name: string): KubeObject => ({
     ...{ apiVersion, kind, metadata: { name } },
     spec: { replicas: 1 },
     status: { conditions, phase: 'Bound', replicas: 1, updatedReplicas: 1, availableReplicas: 1 },
   });
   const cluster = (isThere: (kind: string, name: string) => boolean): Pick<KubeClient, 'get' | 'list'> => ({
     list: async () => [],
-    get: async (apiVersion, kind, name) => (isThere(kind, name) ? well(apiVersion, kind, name) : undefined),
+    get: async (apiVersion, kind, name) => (isThere(kind, name) ? healthyObject(apiVersion, kind, name) : undefined),
   });
 
   it('is ready when every object and Kustomization is ready', async () => {
@@ -63,7 +63,7 @@ describe('readPlatform', () => {
   });
 
   it('is not ready while Flux is down, despite stale Ready conditions', async () => {
-    const stopped = { ...well('apps/v1', 'Deployment', 'flux'), status: { replicas: 1, updatedReplicas: 1 } };
+    const stopped = { ...healthyObject('apps/v1', 'Deployment', 'flux'), status: { replicas: 1, updatedReplicas: 1 } };
     const [worst] = await readPlatform(rackWith({}), { ...cluster(() => true), list: async () => [stopped] });
     expect(worst).toMatchObject({ id: 'flux', state: 'busy' });
   });
@@ -83,7 +83,7 @@ describe('readPlatform', () => {
   const but = (odd: Record<string, object | undefined>) => ({
     list: async () => [],
     async get(apiVersion: string, kind: string, name: string) {
-      const [key, object] = [`${kind} ${name}`, well(apiVersion, kind, name)];
+      const [key, object] = [`${kind} ${name}`, healthyObject(apiVersion, kind, name)];
       return key in odd ? odd[key] && { ...object, status: odd[key] } : object;
     },
   });

@@ -113,11 +113,11 @@ function withSharedAccount(binding: KubeObject, accounts: ReadonlySet<string>): 
     dig(subject, 'namespace') === fluxNamespace &&
     accounts.has(String(dig(subject, 'name')));
   const subjects = digList(binding, 'subjects');
-  const kept = subjects.filter((subject) => !isReplaced(subject));
-  if (kept.length === subjects.length) return binding;
+  const remaining = subjects.filter((subject) => !isReplaced(subject));
+  if (remaining.length === subjects.length) return binding;
   return {
     ...binding,
-    subjects: [...kept, { kind: 'ServiceAccount', name: hostPodName, namespace: fluxNamespace }],
+    subjects: [...remaining, { kind: 'ServiceAccount', name: hostPodName, namespace: fluxNamespace }],
   };
 }
 

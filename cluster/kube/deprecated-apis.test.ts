@@ -27,11 +27,11 @@ describe('findWriters', () => {
   });
 
   it('names the managers that wrote through the old version, querying another version', async () => {
-    const asked: string[] = [];
+    const requests: string[] = [];
     const client = {
       versionsOf: async () => ['batch/v1beta1', 'batch/v1'],
       listResource: async (apiVersion: string) => {
-        asked.push(apiVersion);
+        requests.push(apiVersion);
         return [
           managed('nightly', 'helm', 'batch/v1beta1'),
           managed('hourly', 'helm', 'batch/v1beta1'),
@@ -42,6 +42,6 @@ describe('findWriters', () => {
     expect(await findWriters(cronJobs, client, new AbortController().signal)).toEqual([
       'helm (jobs/nightly and 1 more)',
     ]);
-    expect(asked).toEqual(['batch/v1']);
+    expect(requests).toEqual(['batch/v1']);
   });
 });

@@ -42,9 +42,9 @@ const configMap = (name: string, data: Record<string, string>, namespace = 'defa
   data,
 });
 
-async function faultOf(asked: Promise<unknown>): Promise<Fault> {
+async function faultOf(pending: Promise<unknown>): Promise<Fault> {
   try {
-    await asked;
+    await pending;
   } catch (thrown) {
     if (thrown instanceof Fault) return thrown;
     throw thrown;
@@ -64,7 +64,7 @@ async function customServer(listener: RequestListener) {
 }
 
 /** Accepts connections and never responds. */
-async function silentServer() {
+async function unresponsiveServer() {
   const sockets: Socket[] = [];
   const server = createServer((socket) => sockets.push(socket)).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -185,9 +185,9 @@ describe('a connection', () => {
   });
 
   it('is forbidden for non-administrators', async () => {
-    const stranger = connectKube(await credentials.kubeconfig(server.port, 'guests'));
-    const fault = await faultOf(stranger.list('v1', 'Node'));
-    await stranger.close();
+    const untrusted = connectKube(await credentials.kubeconfig(server.port, 'guests'));
+    const fault = await faultOf(untrusted.list('v1', 'Node'));
+    await untrusted.close();
     expect(fault).toMatchObject({ code: 'kube/forbidden', kind: 'operator' });
   });
 
@@ -201,11 +201,11 @@ describe('a connection', () => {
   });
 
   it('treats an unreachable server as transient', async () => {
-    const gone = await silentServer();
+    const gone = await unresponsiveServer();
     await gone.close();
-    const nobody = connectKube(await credentials.kubeconfig(gone.port));
-    const fault = await faultOf(nobody.readyz());
-    await nobody.close();
+    const unreachableClient = connectKube(await credentials.kubeconfig(gone.port));
+    const fault = await faultOf(unreachableClient.readyz());
+    await unreachableClient.close();
     expect(fault).toMatchObject({ code: 'kube/unreachable', kind: 'environment' });
     expect(fault.message).toContain('ECONNREFUSED');
   });
@@ -235,13 +235,13 @@ describe('a connection', () => {
   });
 
   it('stops immediately when its signal aborts', async () => {
-    const silent = await silentServer();
-    const waiting = connectKube(await credentials.kubeconfig(silent.port));
+    const unresponsive = await unresponsiveServer();
+    const waiting = connectKube(await credentials.kubeconfig(unresponsive.port));
     const stop = new AbortController();
-    silent.server.once('connection', () => stop.abort());
+    unresponsive.server.once('connection', () => stop.abort());
     const fault = await faultOf(waiting.readyz(stop.signal));
     await waiting.close();
-    await silent.close();
+    await unresponsive.close();
     expect(fault.message).toContain('cancelled');
   });
 

@@ -67,7 +67,7 @@ export interface KubeClient {
    */
   exec(command: PodCommand, signal?: AbortSignal): Promise<string>;
   /** Sends a GET to a Service through the API server proxy. */
-  askService(service: ServicePath, signal?: AbortSignal): Promise<unknown>;
+  getFromService(service: ServicePath, signal?: AbortSignal): Promise<unknown>;
   /**
    * Sends `body` as JSON to a Service, by POST unless `method` is set. Also returns error responses, because only the
    * Service can explain them. A fault means that the API server could not reach it or that `deadline` passed.
@@ -232,7 +232,7 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
 
     exec: (command, signal) => transport.exec(command, signal),
 
-    askService(service, signal) {
+    getFromService(service, signal) {
       const what = `query Service ${service.namespace}/${service.name}`;
       return transport.sendForJson({ method: 'GET', path: proxyTo(service), what }, signal);
     },
@@ -290,9 +290,9 @@ async function discover(transport: KubeTransport, apiVersion: string, signal?: A
   return (digList(found, 'resources') as readonly Resource[]).filter((one) => !String(dig(one, 'name')).includes('/'));
 }
 
-async function absentWhenNotFound<T>(ask: () => Promise<T>): Promise<T | undefined> {
+async function absentWhenNotFound<T>(call: () => Promise<T>): Promise<T | undefined> {
   try {
-    return await ask();
+    return await call();
   } catch (thrown) {
     if (thrown instanceof Fault && thrown.code === 'kube/not-found') return undefined;
     throw thrown;

@@ -17,7 +17,7 @@ const object = (kind: string, status: object, rest: object = {}, generation = 2)
   ...rest,
   status,
 });
-const says = (type: string, status: string, reason = 'Because', message = 'of this') => ({
+const condition = (type: string, status: string, reason = 'Because', message = 'of this') => ({
   type,
   status,
   reason,
@@ -27,9 +27,9 @@ const says = (type: string, status: string, reason = 'Because', message = 'of th
 describe('isEstablished', () => {
   it('requires both NamesAccepted and Established', () => {
     const crd = (...conditions: object[]) => object('CustomResourceDefinition', { conditions });
-    expect(isEstablished(crd(says('NamesAccepted', 'True'), says('Established', 'True')))).toBe(true);
-    expect(isEstablished(crd(says('NamesAccepted', 'True'), says('Established', 'False')))).toBe(false);
-    expect(isEstablished(crd(says('Established', 'True')))).toBe(false);
+    expect(isEstablished(crd(condition('NamesAccepted', 'True'), condition('Established', 'True')))).toBe(true);
+    expect(isEstablished(crd(condition('NamesAccepted', 'True'), condition('Established', 'False')))).toBe(false);
+    expect(isEstablished(crd(condition('Established', 'True')))).toBe(false);
     expect(isEstablished(crd())).toBe(false);
   });
 });
@@ -39,11 +39,11 @@ describe('readiness', () => {
     object('Kustomization', { observedGeneration, conditions });
 
   it('is ready when Ready is true for the current generation', () => {
-    expect(readiness(flux(2, says('Ready', 'True')))).toEqual({ kind: 'ready' });
+    expect(readiness(flux(2, condition('Ready', 'True')))).toEqual({ kind: 'ready' });
   });
 
   it('waits while the controller has seen only an older generation', () => {
-    expect(readiness(flux(1, says('Ready', 'True')))).toMatchObject({ kind: 'waiting' });
+    expect(readiness(flux(1, condition('Ready', 'True')))).toMatchObject({ kind: 'waiting' });
     expect(readiness(flux(-1))).toMatchObject({ kind: 'waiting' });
   });
 
@@ -56,7 +56,9 @@ describe('readiness', () => {
 
   it('reports the message of the controller while waiting', () => {
     expect(
-      readiness(flux(2, says('Ready', 'False', 'ArtifactFailed', 'no artifact'), says('Reconciling', 'True'))),
+      readiness(
+        flux(2, condition('Ready', 'False', 'ArtifactFailed', 'no artifact'), condition('Reconciling', 'True')),
+      ),
     ).toEqual({
       kind: 'waiting',
       reason: 'Kustomization here/it: ArtifactFailed: no artifact',
@@ -64,13 +66,15 @@ describe('readiness', () => {
   });
 
   it('waits while Reconciling, even if the previous revision is Ready', () => {
-    expect(readiness(flux(2, says('Ready', 'True'), says('Reconciling', 'True')))).toMatchObject({ kind: 'waiting' });
+    expect(readiness(flux(2, condition('Ready', 'True'), condition('Reconciling', 'True')))).toMatchObject({
+      kind: 'waiting',
+    });
   });
 
   describe('with a generation per condition, as Flux controllers write it', () => {
     const own = (one: object, observedGeneration = 2) => ({ ...one, observedGeneration });
-    const failed = own(says('Ready', 'False', 'GitOperationFailed', 'repository not found'));
-    const retrying = own(says('Reconciling', 'True', 'ProgressingWithRetry', 'building artifact'));
+    const failed = own(condition('Ready', 'False', 'GitOperationFailed', 'repository not found'));
+    const retrying = own(condition('Reconciling', 'True', 'ProgressingWithRetry', 'building artifact'));
     const reasonOf = (seen: number | undefined, ...conditions: object[]) => readiness(flux(seen, ...conditions));
 
     it('reports a failing generation that was never marked as observed', () => {
@@ -81,9 +85,9 @@ describe('readiness', () => {
     });
 
     it('reports the last failure during a retry, and otherwise the progress', () => {
-      const trying = own(says('Ready', 'Unknown', 'Progressing', 'building artifact'));
-      const fetch = own(says('FetchFailed', 'True', 'GitOperationFailed', 'repository not found'));
-      const building = own(says('Reconciling', 'True', 'Progressing', 'building manifests'));
+      const trying = own(condition('Ready', 'Unknown', 'Progressing', 'building artifact'));
+      const fetch = own(condition('FetchFailed', 'True', 'GitOperationFailed', 'repository not found'));
+      const building = own(condition('Reconciling', 'True', 'Progressing', 'building manifests'));
       expect(reasonOf(-1, retrying, trying, fetch)).toMatchObject({
         reason: expect.stringMatching(/not found$/) as string,
       });
@@ -91,7 +95,11 @@ describe('readiness', () => {
     });
 
     it('ignores the message of an older generation', () => {
-      for (const conditions of [[own(failed, 1)], [own(says('Ready', 'True'), 1)], [own(says('Ready', 'True'))]]) {
+      for (const conditions of [
+        [own(failed, 1)],
+        [own(condition('Ready', 'True'), 1)],
+        [own(condition('Ready', 'True'))],
+      ]) {
         expect(reasonOf(1, ...conditions)).toEqual({
           kind: 'waiting',
           reason: 'Kustomization here/it: not observed by its controller yet',
@@ -100,7 +108,7 @@ describe('readiness', () => {
     });
 
     it('is stalled for the current generation even if that was never marked as observed', () => {
-      const stalled = own(says('Stalled', 'True', 'AccessDenied', 'no'));
+      const stalled = own(condition('Stalled', 'True', 'AccessDenied', 'no'));
       expect(reasonOf(-1, failed, stalled)).toEqual({
         kind: 'stalled',
         reason: 'Kustomization here/it: AccessDenied: no',
@@ -111,7 +119,7 @@ describe('readiness', () => {
     it('is not ready while suspended, even if observed and Ready', () => {
       const is = object(
         'Kustomization',
-        { observedGeneration: 2, conditions: [own(says('Ready', 'True'), 1)] },
+        { observedGeneration: 2, conditions: [own(condition('Ready', 'True'), 1)] },
         { spec: { suspend: true } },
       );
       expect(readiness(is)).toMatchObject({ kind: 'waiting', reason: expect.stringContaining('suspended') as string });
@@ -119,19 +127,19 @@ describe('readiness', () => {
   });
 
   it('reports Stalled with its message', () => {
-    const stalled = flux(2, says('Ready', 'False'), says('Stalled', 'True', 'InvalidPath', 'no such path'));
+    const stalled = flux(2, condition('Ready', 'False'), condition('Stalled', 'True', 'InvalidPath', 'no such path'));
     expect(readiness(stalled)).toEqual({ kind: 'stalled', reason: 'Kustomization here/it: InvalidPath: no such path' });
   });
 
   it('ignores Stalled from an older generation', () => {
-    expect(readiness(flux(1, says('Stalled', 'True')))).toMatchObject({ kind: 'waiting' });
+    expect(readiness(flux(1, condition('Stalled', 'True')))).toMatchObject({ kind: 'waiting' });
   });
 });
 
 describe('deploymentReadiness', () => {
   const deployment = (status: object, replicas = 1) => object('Deployment', status, { spec: { replicas } });
   const full = { observedGeneration: 2, replicas: 1, updatedReplicas: 1, availableReplicas: 1 };
-  const conditions = [says('Available', 'True'), says('Progressing', 'True')];
+  const conditions = [condition('Available', 'True'), condition('Progressing', 'True')];
 
   it('is available when every replica is updated and available', () => {
     expect(deploymentReadiness(deployment({ ...full, conditions }))).toEqual({ kind: 'ready' });
@@ -148,7 +156,7 @@ describe('deploymentReadiness', () => {
   });
 
   it('reports why pods cannot be created', () => {
-    const failed = says('ReplicaFailure', 'True', 'FailedCreate', 'violates PodSecurity');
+    const failed = condition('ReplicaFailure', 'True', 'FailedCreate', 'violates PodSecurity');
     expect(deploymentReadiness(deployment({ ...full, replicas: 0, conditions: [failed] }))).toEqual({
       kind: 'waiting',
       reason: 'Deployment here/it: FailedCreate: violates PodSecurity',
@@ -159,14 +167,14 @@ describe('deploymentReadiness', () => {
 describe('nodeReadiness', () => {
   it('reports the message of the kubelet', () => {
     const message = 'container runtime network not ready: cni plugin not initialized';
-    expect(nodeReadiness(object('Node', { conditions: [says('Ready', 'False', 'KubeletNotReady', message)] }))).toEqual(
-      {
-        kind: 'waiting',
-        reason: `Node here/it: KubeletNotReady: ${message}`,
-      },
-    );
-    expect(nodeReadiness(object('Node', { conditions: [says('Ready', 'True')] }))).toEqual({ kind: 'ready' });
-    expect(nodeReadiness(object('Node', { conditions: [says('Ready', 'Unknown')] }))).toMatchObject({
+    expect(
+      nodeReadiness(object('Node', { conditions: [condition('Ready', 'False', 'KubeletNotReady', message)] })),
+    ).toEqual({
+      kind: 'waiting',
+      reason: `Node here/it: KubeletNotReady: ${message}`,
+    });
+    expect(nodeReadiness(object('Node', { conditions: [condition('Ready', 'True')] }))).toEqual({ kind: 'ready' });
+    expect(nodeReadiness(object('Node', { conditions: [condition('Ready', 'Unknown')] }))).toMatchObject({
       kind: 'waiting',
     });
   });
@@ -206,7 +214,7 @@ describe('a node', () => {
   });
 
   it('is schedulable when Ready and not cordoned', () => {
-    const ready = { conditions: [says('Ready', 'True')] };
+    const ready = { conditions: [condition('Ready', 'True')] };
     expect(isSchedulable(object('Node', ready))).toBe(true);
     expect(isSchedulable(object('Node', ready, { spec: { unschedulable: true } }))).toBe(false);
     expect(isSchedulable(object('Node', {}))).toBe(false);

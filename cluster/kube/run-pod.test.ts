@@ -10,11 +10,11 @@ const running = { phase: 'Running', containerStatuses: [{ state: { running: {} }
 
 /** A node on which a pod passes through these states, one per poll. `before` is a pod from an earlier run. */
 function node(states: readonly object[], before: readonly object[] = []) {
-  const told: string[] = [];
+  const reported: string[] = [];
   let there = before.length === 0 ? undefined : { uid: 'old', left: [...before] };
   const kube: Pick<KubeClient, 'apply' | 'get' | 'delete' | 'readLog'> = {
     async apply(object) {
-      told.push('made');
+      reported.push('made');
       there = { uid: 'new', left: [...states] };
       return { ...object, metadata: { ...object.metadata, uid: 'new' } };
     },
@@ -24,24 +24,24 @@ function node(states: readonly object[], before: readonly object[] = []) {
       return { ...pod, metadata: { ...pod.metadata, uid: there.uid }, status };
     },
     async delete() {
-      told.push(`deleted ${there?.uid ?? ''}`);
+      reported.push(`deleted ${there?.uid ?? ''}`);
       there = undefined;
     },
     readLog: async () => `said by ${there?.uid ?? ''}`,
   };
-  return { told, run: () => runPod(kube, pod, new VirtualClock()) };
+  return { told: reported, run: () => runPod(kube, pod, new VirtualClock()) };
 }
 
 describe('runPod', () => {
   it('returns the output and deletes the pod', async () => {
-    const { run, told } = node([{ phase: 'Pending' }, running, ended]);
-    expect([await run(), told]).toEqual([{ isGood: true, printed: 'said by new' }, ['made', 'deleted new']]);
+    const { run, told: reported } = node([{ phase: 'Pending' }, running, ended]);
+    expect([await run(), reported]).toEqual([{ isGood: true, printed: 'said by new' }, ['made', 'deleted new']]);
   });
 
   it('lets the pod of a killed run finish before creating its own', async () => {
-    const { run, told } = node([ended], [running, running, ended]);
+    const { run, told: reported } = node([ended], [running, running, ended]);
     expect(await run()).toMatchObject({ printed: 'said by new' });
-    expect(told).toEqual(['deleted old', 'made', 'deleted new']);
+    expect(reported).toEqual(['deleted old', 'made', 'deleted new']);
   });
 
   it.each([
@@ -52,17 +52,17 @@ describe('runPod', () => {
     ],
     ['that was evicted', { state: {} }, { phase: 'Failed', reason: 'Evicted', message: 'no such tag' }],
   ])('reports the reason for a pod %s and deletes it', async (_which, container, more) => {
-    const { run, told } = node([{ phase: 'Pending', containerStatuses: [container], ...more }]);
+    const { run, told: reported } = node([{ phase: 'Pending', containerStatuses: [container], ...more }]);
     await expect(run()).rejects.toMatchObject({
       code: 'kube/pod-not-run',
       message: expect.stringContaining('no such tag') as string,
     });
-    expect(told.at(-1)).toBe('deleted new');
+    expect(reported.at(-1)).toBe('deleted new');
   });
 
   it('times out on a pod that never starts and leaves it in place', async () => {
-    const { run, told } = node([{ phase: 'Pending' }]);
+    const { run, told: reported } = node([{ phase: 'Pending' }]);
     await expect(run()).rejects.toMatchObject({ message: expect.stringContaining('Pending for 5m') as string });
-    expect(told).toEqual(['made']);
+    expect(reported).toEqual(['made']);
   });
 });

@@ -13,7 +13,7 @@ export interface Linstor {
    * Sends a change, which can take a minute on slow machines. Fault `kube/linstor-refused`. Success proves nothing:
    * verify with a read.
    */
-  send(order: LinstorRequest): Promise<void>;
+  send(request: LinstorRequest): Promise<void>;
   /**
    * Moves the replicas of a node to other nodes and returns the warnings. A volume that cannot be placed is only a
    * warning in a 200 response.
@@ -70,7 +70,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
     const [issue] = answer.error.issues;
     throw unreadable({ path, why: `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'unexpected format'}` });
   };
-  const order = async (method: LinstorRequest['method'], path: string, body?: object) => {
+  const request = async (method: LinstorRequest['method'], path: string, body?: object) => {
     const request = { method, body, deadline: changeTimeout };
     const { isAccepted, answer } = await transport.sendToService({ ...controller, namespace, path }, request, signal);
     const response = read(path, calls, answer);
@@ -81,20 +81,20 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
   };
   return {
     ask: async (path, schema) =>
-      read(path, schema, await transport.askService({ ...controller, namespace, path }, signal)),
+      read(path, schema, await transport.getFromService({ ...controller, namespace, path }, signal)),
     send: async ({ method, path, body }) => {
-      await order(method, path, body);
+      await request(method, path, body);
     },
-    evacuate: (node) => order('PUT', `/v1/nodes/${node}/evacuate`, { target: [], do_not_target: [] }),
+    evacuate: (node) => request('PUT', `/v1/nodes/${node}/evacuate`, { target: [], do_not_target: [] }),
     declareLost: async (node) => {
-      await order('DELETE', `/v1/nodes/${node}/lost`);
+      await request('DELETE', `/v1/nodes/${node}/lost`);
     },
   };
 }
 
 /** Sends one request if the cluster has LINSTOR. Throws the faults of `Linstor.send`. */
-export async function sendToLinstor(kube: KubeClient, order: LinstorRequest, signal?: AbortSignal): Promise<void> {
-  await (await findLinstor(kube, signal))?.send(order);
+export async function sendToLinstor(kube: KubeClient, request: LinstorRequest, signal?: AbortSignal): Promise<void> {
+  await (await findLinstor(kube, signal))?.send(request);
 }
 
 /**

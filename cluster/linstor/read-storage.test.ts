@@ -8,7 +8,7 @@ const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'linstor-
 const clusterWith = (services: readonly object[], answers: Readonly<Record<string, unknown>>) =>
   ({
     list: async () => services,
-    askService: async ({ namespace, path }: { namespace: string; path: string }) => answers[`${namespace}${path}`],
+    getFromService: async ({ namespace, path }: { namespace: string; path: string }) => answers[`${namespace}${path}`],
   }) as unknown as KubeClient;
 
 const answers = {

@@ -14,7 +14,7 @@ export interface ServiceChart<Value extends string = string> {
    * The chart's template. Name, namespace and values arrive as expressions such as `{{ .Values.size }}`, so anything
    * derived from them must be written in Helm syntax. Objects whose name depends on a value are not waited for.
    */
-  objects(order: ServiceInstance<Value>): readonly KubeObject[];
+  objects(instance: ServiceInstance<Value>): readonly KubeObject[];
   /** The images that it runs, apart from those of the components that it needs. */
   readonly images?: readonly string[];
   /** Third-party charts that it installs. */
@@ -22,7 +22,7 @@ export interface ServiceChart<Value extends string = string> {
   /** Readiness rules for objects whose kind has no `Ready` condition. */
   readonly ready?: readonly ReadyRule[];
   /** Objects that its operator creates, watched when the custom resource has no status. */
-  watches?(order: ServiceInstance<Value>): readonly ObjectReference[];
+  watches?(instance: ServiceInstance<Value>): readonly ObjectReference[];
 }
 
 /** A kind of service that a tenant can create. Each is one file under `cluster/services/kinds`. */
@@ -37,11 +37,11 @@ export interface ServiceKind<Value extends string = string> extends ServiceChart
   /** Readiness timeout in minutes. Defaults to 10. */
   readonly minutes?: number;
   /** How to connect, as a phrase that follows "Connect". */
-  access(order: ServiceInstance<Value>): string;
+  access(instance: ServiceInstance<Value>): string;
   /** Whether its operator creates a PodDisruptionBudget that allows no disruption with these values. */
-  blocksDrains?(order: ServiceInstance<Value>): boolean;
+  blocksDrains?(instance: ServiceInstance<Value>): boolean;
   /** A Secret that the operator must create, with the key `password`. */
-  secret?(order: ServiceInstance<Value>): string;
+  secret?(instance: ServiceInstance<Value>): string;
 }
 
 export interface ServiceInstance<Value extends string = string> {

@@ -38,10 +38,10 @@ const selects = ({ matchLabels = {}, matchExpressions = [] }: Selector, labels: 
   matchExpressions.every(({ key, operator }) => Object.hasOwn(labels, key) === (operator === 'Exists'));
 
 /** Whether a tenant's policy allows traffic in one direction on all ports. */
-const lets = (policy: KubeObject | undefined, way: 'ingress' | 'egress', labels: Labels) =>
-  digList(policy, 'spec', way)
+const lets = (policy: KubeObject | undefined, direction: 'ingress' | 'egress', labels: Labels) =>
+  digList(policy, 'spec', direction)
     .filter((rule) => dig(rule, 'toPorts') === undefined)
-    .flatMap((rule) => digList(rule, way === 'ingress' ? 'fromEndpoints' : 'toEndpoints') as readonly Selector[])
+    .flatMap((rule) => digList(rule, direction === 'ingress' ? 'fromEndpoints' : 'toEndpoints') as readonly Selector[])
     .some((selector) => selects(selector, labels));
 
 const platform = { 'k8s:io.kubernetes.pod.namespace': 'cnpg-system' };

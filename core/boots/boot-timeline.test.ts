@@ -9,7 +9,7 @@ const mac = '52:54:00:00:00:01' as MacAddress;
 const address = '10.0.0.50';
 const start = Date.parse('2026-01-01T00:00:00.000Z');
 const file = { address, file: 'talos-amd64.efi', protocol: 'tftp', bytes: 100_000_000 } as const;
-const asked = (more: Partial<Extract<Event, { type: 'boot.asked' }>> = {}): Event => ({
+const requestEvent = (more: Partial<Extract<Event, { type: 'boot.asked' }>> = {}): Event => ({
   type: 'boot.asked',
   mac,
   service: 'dhcp',
@@ -45,11 +45,11 @@ function fold(...events: readonly (readonly [atSeconds: number, event: Event])[]
 }
 
 describe('boot timeline', () => {
-  const whole = [
-    [0, asked()],
+  const complete = [
+    [0, requestEvent()],
     [0, decided],
     [2, addressed],
-    [2, asked({ service: 'proxyDhcp', message: 'request' })],
+    [2, requestEvent({ service: 'proxyDhcp', message: 'request' })],
     [3, { type: 'file.probed', ...file }],
     [3, { type: 'file.started', ...file }],
     [13, fetched],
@@ -59,9 +59,9 @@ describe('boot timeline', () => {
   it('is not evicted by a flood of spoofed machines', () => {
     const invented = Array.from({ length: 5000 }, (_, number) => {
       const other = macOfBytes(Uint8Array.of(2, 0, 0, 0, number >> 8, number));
-      return [1, asked({ mac: other })] as const;
+      return [1, requestEvent({ mac: other })] as const;
     });
-    const { timelines, timeline } = fold([0, decided], [0, asked()], ...invented);
+    const { timelines, timeline } = fold([0, decided], [0, requestEvent()], ...invented);
     expect([timelines.size, timeline?.machine]).toEqual([257, 'cp-1']);
   });
 
@@ -74,7 +74,7 @@ describe('boot timeline', () => {
       bytes: 120,
       complete: true,
     };
-    const { kinds, timeline, stallAt } = fold(...whole.slice(0, -1), [40, config]);
+    const { kinds, timeline, stallAt } = fold(...complete.slice(0, -1), [40, config]);
     expect(kinds?.at(-1)).toBe('configured');
     expect(timeline?.moments.at(-1)?.says).toBe('Talos started and fetched its maintenance config (120 bytes)');
     expect(stallAt(100)).toBeUndefined();
@@ -82,7 +82,7 @@ describe('boot timeline', () => {
   });
 
   it('records DISCOVER through to Talos, with transfer rate and retransmissions', () => {
-    const { kinds, timeline, stallAt } = fold(...whole);
+    const { kinds, timeline, stallAt } = fold(...complete);
     expect(kinds).toEqual(['offered', 'addressed', 'proxy-answered', 'probed', 'started', 'fetched', 'talos']);
     expect(timeline).toMatchObject({ machine: 'cp-1', address, firmware: 'uefi-pxe' });
     expect(timeline?.moments[5]?.says).toBe(
@@ -92,27 +92,27 @@ describe('boot timeline', () => {
   });
 
   it('restarts on the next power-on, but not on a repeated DISCOVER', () => {
-    expect(fold([0, asked()], [4, asked()]).kinds).toEqual(['offered', 'offered']);
-    expect(fold(...whole, [9000, asked()]).kinds).toEqual(['offered']);
+    expect(fold([0, requestEvent()], [4, requestEvent()]).kinds).toEqual(['offered', 'offered']);
+    expect(fold(...complete, [9000, requestEvent()]).kinds).toEqual(['offered']);
   });
 
   it.each<[string, readonly (readonly [number, Event])[], number, RegExp]>([
     [
       'a repeated DISCOVER',
       [
-        [0, asked()],
-        [4, asked()],
+        [0, requestEvent()],
+        [4, requestEvent()],
       ],
       13,
       /E16.*E51/,
     ],
-    ['an offer that was not accepted', [[0, asked()]], 16, /E16/],
-    ['no activity after the lease', whole.slice(0, 3), 30, /E55.*E21/],
-    ['no activity after port 4011', whole.slice(0, 4), 30, /E55.*E18/],
-    ['no activity after the size request', whole.slice(0, 5), 30, /Out of Resources/],
-    ['a stalled transfer', whole.slice(0, 6), 200, /and then nothing/],
-    ['an aborted transfer', [...whole.slice(0, 6), [9, { ...fetched, complete: false }]], 40, /E32/],
-    ['no Talos after the download', whole.slice(0, 7), 400, /Access Denied/],
+    ['an offer that was not accepted', [[0, requestEvent()]], 16, /E16/],
+    ['no activity after the lease', complete.slice(0, 3), 30, /E55.*E21/],
+    ['no activity after port 4011', complete.slice(0, 4), 30, /E55.*E18/],
+    ['no activity after the size request', complete.slice(0, 5), 30, /Out of Resources/],
+    ['a stalled transfer', complete.slice(0, 6), 200, /and then nothing/],
+    ['an aborted transfer', [...complete.slice(0, 6), [9, { ...fetched, complete: false }]], 40, /E32/],
+    ['no Talos after the download', complete.slice(0, 7), 400, /Access Denied/],
   ])('gives a likely cause for %s, but not before the timeout', (_, events, at, shows) => {
     const { stallAt, timeline } = fold(...events);
     expect(stallAt(at)?.shows).toMatch(shows);
@@ -121,31 +121,38 @@ describe('boot timeline', () => {
   });
 
   it('distinguishes a rejected boot file from a chained loader that sends its own request', () => {
-    const fetchedNow = whole.slice(0, 7);
-    expect(fold(...fetchedNow, [20, asked()]).stallAt(21)?.shows).toMatch(/^Access Denied/);
-    expect(fold(...fetchedNow, [20, asked({ firmware: 'uefi-http' })]).stallAt(21)?.shows).toMatch(/^Access Denied/);
-    expect(fold(...fetchedNow, [20, asked({ firmware: 'ipxe' })]).stallAt(21)).toBeUndefined();
-    expect(fold(...fetchedNow, [200, asked()]).stallAt(201)).toBeUndefined();
+    const fetchedNow = complete.slice(0, 7);
+    expect(fold(...fetchedNow, [20, requestEvent()]).stallAt(21)?.shows).toMatch(/^Access Denied/);
+    expect(fold(...fetchedNow, [20, requestEvent({ firmware: 'uefi-http' })]).stallAt(21)?.shows).toMatch(
+      /^Access Denied/,
+    );
+    expect(fold(...fetchedNow, [20, requestEvent({ firmware: 'ipxe' })]).stallAt(21)).toBeUndefined();
+    expect(fold(...fetchedNow, [200, requestEvent()]).stallAt(201)).toBeUndefined();
   });
 
   it('does not report a rejected boot file for a machine sent to its disk', () => {
     const script: Event = { type: 'file.served', ...file, file: 'exit.ipxe', complete: true };
-    const { kinds, stallAt } = fold([0, asked({ firmware: 'ipxe' })], [1, addressed], [2, script], [10, asked()]);
+    const { kinds, stallAt } = fold(
+      [0, requestEvent({ firmware: 'ipxe' })],
+      [1, addressed],
+      [2, script],
+      [10, requestEvent()],
+    );
     expect(kinds).toEqual(['offered']);
     expect(stallAt(11)).toBeUndefined();
-    expect(fold([0, asked()], [1, addressed], [2, script]).stallAt(1000)).toBeUndefined();
+    expect(fold([0, requestEvent()], [1, addressed], [2, script]).stallAt(1000)).toBeUndefined();
   });
 
   it('reports no stall for a held machine', () => {
-    expect(fold([0, asked({ isAnswered: false })]).stallAt(100)).toBeUndefined();
+    expect(fold([0, requestEvent({ isAnswered: false })]).stallAt(100)).toBeUndefined();
   });
 
   it('attributes file events to the current holder of the address', () => {
     const other = '52:54:00:00:00:02' as MacAddress;
     const { timelines } = fold(
-      [0, asked()],
+      [0, requestEvent()],
       [1, addressed],
-      [500, asked({ mac: other })],
+      [500, requestEvent({ mac: other })],
       [501, { ...addressed, mac: other }],
       [502, { type: 'file.probed', ...file }],
     );
@@ -156,6 +163,6 @@ describe('boot timeline', () => {
   });
 
   it('bounds the number of entries for a machine in a boot loop', () => {
-    expect(fold(...Array.from({ length: 200 }, (_, at) => [at, asked()] as const)).kinds).toHaveLength(64);
+    expect(fold(...Array.from({ length: 200 }, (_, at) => [at, requestEvent()] as const)).kinds).toHaveLength(64);
   });
 });

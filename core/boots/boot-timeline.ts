@@ -73,9 +73,11 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
       const earlierEntries = before?.moments.every(({ kind }) => dhcpPhase.includes(kind)) ? before.moments : [];
       const returned = earlierEntries.length === 0 && hasReturned(before, event);
       const card = event.networkCard === undefined ? '' : `, network card ${event.networkCard}`;
-      const asked = `${event.firmware} (${event.architecture}${card}) sent ${event.message} to port ${event.service === 'dhcp' ? '67' : '4011'}`;
+      const requestText = `${event.firmware} (${event.architecture}${card}) sent ${event.message} to port ${event.service === 'dhcp' ? '67' : '4011'}`;
       const kind = event.isAnswered ? (event.service === 'dhcp' ? 'offered' : 'proxy-answered') : 'unanswered';
-      const says = event.isAnswered ? `${asked} and was offered a boot file` : `${asked} and was offered no boot file`;
+      const message = event.isAnswered
+        ? `${requestText} and was offered a boot file`
+        : `${requestText} and was offered no boot file`;
       return put(timelines, {
         ...(before?.machine === undefined ? {} : { machine: before.machine }),
         ...(before?.address === undefined ? {} : { address: before.address }),
@@ -86,7 +88,7 @@ export function foldBoot(timelines: BootTimelines, event: StampedEvent): BootTim
           ...(returned
             ? [{ at, kind: 'returned', says: 'Fetched its boot file, then requested it again' } as const]
             : []),
-          { at, kind, says },
+          { at, kind, says: message },
         ],
       });
     }

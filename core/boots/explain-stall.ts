@@ -14,7 +14,7 @@ export interface BootStall {
 
 interface StallRule {
   readonly after: BootTimelineEntryKind;
-  readonly patience: Millis;
+  readonly waitTimeout: Millis;
   readonly when?: (timeline: BootTimeline) => boolean;
   readonly shows: string;
   readonly cause: string;
@@ -32,7 +32,7 @@ const runDoctorRemedy = 'Run rackwright doctor boot on the boot server host: it 
 const stallRules: readonly StallRule[] = [
   {
     after: 'offered',
-    patience: seconds(8),
+    waitTimeout: seconds(8),
     when: (timeline) => count(timeline, 'offered') > 1,
     shows: 'PXE-E16 No valid offer received, or PXE-E51 No DHCP or proxyDHCP offers received',
     cause:
@@ -41,7 +41,7 @@ const stallRules: readonly StallRule[] = [
   },
   {
     after: 'offered',
-    patience: seconds(15),
+    waitTimeout: seconds(15),
     shows: 'PXE-E16 No valid offer received',
     cause:
       'The machine did not accept the offer: the network DHCP server sends option 60, so the machine queries that server on port 4011 instead',
@@ -49,7 +49,7 @@ const stallRules: readonly StallRule[] = [
   },
   {
     after: 'addressed',
-    patience: seconds(20),
+    waitTimeout: seconds(20),
     shows: 'PXE-E55 ProxyDHCP service did not reply to request on port 4011, or PXE-E21 Remote boot cancelled',
     cause:
       'The machine has an address but fetches nothing: a firewall blocks port 4011, 69 or HTTP on this host, or another boot server redirected it',
@@ -57,35 +57,35 @@ const stallRules: readonly StallRule[] = [
   },
   {
     after: 'proxy-answered',
-    patience: seconds(20),
+    waitTimeout: seconds(20),
     shows: 'PXE-E55 ProxyDHCP service did not reply to request on port 4011, or PXE-E18 Server response timeout',
     cause: 'The request on port 4011 was answered but the machine fetches nothing: the reply or TFTP does not reach it',
     remedy: 'Allow UDP 4011 and 69 to this host, including in the switches and firewalls on the path.',
   },
   {
     after: 'probed',
-    patience: seconds(20),
+    waitTimeout: seconds(20),
     shows: 'PXE-E05 or Out of Resources',
     cause: 'The machine requested the file size but did not fetch the file: it has too little memory for it',
     remedy: 'Add memory to the machine, or configure its firmware for HTTP boot.',
   },
   {
     after: 'started',
-    patience: seconds(120),
+    waitTimeout: seconds(120),
     shows: 'NBP filesize, and then nothing',
     cause: 'The transfer has stalled',
     remedy: 'Check the link and the MTU between this host and the machine: oversized frames are dropped silently.',
   },
   {
     after: 'broken-off',
-    patience: seconds(20),
+    waitTimeout: seconds(20),
     shows: 'PXE-E32 TFTP open timeout, or PXE-E99 Unexpected network error',
     cause: 'The machine aborted the transfer',
     remedy: 'Check the link, the MTU and the firewalls between this host and the machine.',
   },
   {
     after: 'fetched',
-    patience: seconds(300),
+    waitTimeout: seconds(300),
     shows: 'Access Denied, Security Violation, or a Talos console without an address',
     cause:
       'The machine fetched the file but Talos is unreachable: Secure Boot rejected a file signed with an unknown key, or Talos got no address on this network',
@@ -94,7 +94,7 @@ const stallRules: readonly StallRule[] = [
   },
   {
     after: 'configured',
-    patience: seconds(120),
+    waitTimeout: seconds(120),
     shows: 'a Talos console with no address, or with an address on another network',
     cause:
       'Talos is running with its maintenance config but is unreachable: the config may have moved it to another network',
@@ -119,7 +119,7 @@ export function explainStall(timeline: BootTimeline, now: Millis): BootStall | u
   if (returned !== undefined) return { since: returned.at, ...bootFileRejected };
   const idleMillis = now - (parseTimestamp(last.at) ?? now);
   const row = stallRules.find(
-    ({ after, patience, when }) => after === last.kind && idleMillis >= patience && (when?.(timeline) ?? true),
+    ({ after, waitTimeout, when }) => after === last.kind && idleMillis >= waitTimeout && (when?.(timeline) ?? true),
   );
   if (row === undefined) return undefined;
   const { shows, cause, remedy } = row;

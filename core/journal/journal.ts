@@ -56,13 +56,13 @@ export class Journal {
   static async open(path: string, ports: JournalPorts): Promise<Journal> {
     const { files, readOnly = false, writer } = ports;
     const { text, older } = await readJournalText(path, files);
-    const { entries, broken, hasTornEnd, wholeBytes } = readJournal(text);
+    const { entries, broken, hasTornEnd, completeBytes } = readJournal(text);
     if (broken !== undefined) throw journalBroken({ path, ...broken });
     if (older !== undefined) throw older;
     if (!readOnly) {
       const highest = entries.reduce((most, { fence = 0 }) => Math.max(most, fence), 0);
       if (writer !== undefined && writer.fence() <= highest) await writer.raise(highest + 1);
-      if (hasTornEnd) await files.truncate(path, wholeBytes);
+      if (hasTornEnd) await files.truncate(path, completeBytes);
       const last = entries.at(-1);
       if (last !== undefined) await writeEndMarker(path, last, files);
     }

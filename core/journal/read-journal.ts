@@ -9,7 +9,7 @@ export interface ParsedJournal {
   /** Number of lines ignored because a superseded writer wrote them. */
   readonly voided: number;
   /** Length in bytes of the complete lines. Anything after that is a partial line left by a crash. */
-  readonly wholeBytes: number;
+  readonly completeBytes: number;
   readonly hasTornEnd: boolean;
   /** The first line (1-based) that breaks the chain. `entries` holds everything before it. */
   readonly broken?: { readonly line: number; readonly why: string };
@@ -37,11 +37,11 @@ export function readJournal(text: string): ParsedJournal {
     from = to + 1;
   }
   const [first] = chain;
-  const kept = first?.record.type === 'journal.compacted' ? first.record.kept : [];
+  const retained = first?.record.type === 'journal.compacted' ? first.record.kept : [];
   return {
-    entries: kept.length === 0 ? chain : [...kept, ...chain],
+    entries: retained.length === 0 ? chain : [...retained, ...chain],
     voided: voided.size,
-    wholeBytes: end === text.length ? Buffer.byteLength(text) : Buffer.byteLength(text.slice(0, end)),
+    completeBytes: end === text.length ? Buffer.byteLength(text) : Buffer.byteLength(text.slice(0, end)),
     hasTornEnd: end < text.length,
     ...(broken === undefined ? {} : { broken }),
   };

@@ -154,8 +154,8 @@ describe('machine identity', () => {
     expect(machineWithMac(claimed, mac(2))).not.toHaveProperty('conflicts');
     expect(machineWithMac(observe(claimed, read), mac(2))).not.toHaveProperty('claimed');
     // Also while it reboots, and if its board has no unique UUID.
-    const silent = observe(claimed, { kind: 'silent', id: mac(1) as never, address: '10.0.0.8' });
-    expect([...silent.machines.values()]).toMatchObject([{ uuid: uuid('a'), macs: [mac(1), mac(2)] }]);
+    const unreachable = observe(claimed, { kind: 'silent', id: mac(1) as never, address: '10.0.0.8' });
+    expect([...unreachable.machines.values()]).toMatchObject([{ uuid: uuid('a'), macs: [mac(1), mac(2)] }]);
     const blank = seeAll(talos('10.0.0.8', [1], ''), boot(1, uuid('b')));
     expect([...blank.machines.values()]).toMatchObject([{ uuid: '', claimed: [uuid('b')] }]);
   });

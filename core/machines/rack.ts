@@ -162,8 +162,8 @@ function applyUnreachable(book: RackStore, rack: Rack, { id, address }: Fact & {
   const macs = rack.machines.get(id)?.macs ?? [];
   let updated: RackStore = { ...book, latest: Math.max(book.latest, at) };
   for (const board of boardsAt(book, boardsWith(book, macs))) {
-    const silent: Board = { ...board, answers: markUnreachable(board.answers, address, at) };
-    updated = rederiveMachines(replaceBoard(updated, silent), silent);
+    const unreachable: Board = { ...board, answers: markUnreachable(board.answers, address, at) };
+    updated = rederiveMachines(replaceBoard(updated, unreachable), unreachable);
   }
   return rackOf(updated);
 }

@@ -22,7 +22,12 @@ const configured = (address: string, at: number, bootMark = '2'): Fact => {
   const { fingerprint: _, ...rest } = observation;
   return { ...fact, observation: { ...rest, mode: 'configured', bootMark } satisfies TalosObservation };
 };
-const silent = (address: string, at: number): Fact => ({ kind: 'silent', at: at * 1000, id: mac as never, address });
+const unreachable = (address: string, at: number): Fact => ({
+  kind: 'silent',
+  at: at * 1000,
+  id: mac as never,
+  address,
+});
 const see = (...facts: Fact[]) => machineWithMac(facts.reduce(observe, emptyRack), mac)!;
 
 describe('responders for a machine', () => {
@@ -53,10 +58,10 @@ describe('responders for a machine', () => {
   it('are several machines when two addresses present different certificates, until one is unreachable', () => {
     const both = [shows('b', 'Y', 1), shows('a', 'X', 2)];
     expect(see(...both).rivals?.map(({ address }) => address)).toEqual(['a', 'b']);
-    const machine = see(...both, silent('b', 3));
+    const machine = see(...both, unreachable('b', 3));
     expect(machine).not.toHaveProperty('rivals');
     expect(machine.talos?.address).toBe('a');
-    expect(see(...both, silent('a', 3)).talos?.address).toBe('b');
+    expect(see(...both, unreachable('a', 3)).talos?.address).toBe('b');
   });
 
   it('are one machine when two addresses present the same certificate', () => {

@@ -3,10 +3,10 @@ import type { Step } from './step.ts';
 /** Tracks which steps hold a slot of a shared concurrency limit. */
 export interface ConcurrencySlots {
   /**
-   * Acquires a slot until `releaseSlot`; false if none is free. `isUnderWay`: the step started earlier and always gets
+   * Acquires a slot until `releaseSlot`; false if none is free. `isInProgress`: the step started earlier and always gets
    * one.
    */
-  take(step: Step, isUnderWay: boolean): boolean;
+  take(step: Step, isInProgress: boolean): boolean;
   releaseSlot(step: Step): void;
   /** The status message for a queued step. */
   reason(step: Step): string;
@@ -20,10 +20,10 @@ export function createConcurrencySlots(): ConcurrencySlots {
     return found;
   };
   return {
-    take({ id, turn }, isUnderWay) {
+    take({ id, turn }, isInProgress) {
       if (turn === undefined) return true;
       const those = sharing(turn.of);
-      if (!those.has(id) && !isUnderWay && those.size >= turn.limit) return false;
+      if (!those.has(id) && !isInProgress && those.size >= turn.limit) return false;
       those.add(id);
       return true;
     },

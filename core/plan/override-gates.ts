@@ -48,8 +48,8 @@ function withReason(gate: Gate, reason: string | undefined): Gate {
     async check(found, signal) {
       const answer = await evaluateGates([gate], found, signal);
       if (answer.kind === 'pass') return answer;
-      const says = answer.kind === 'wait' ? answer.reason : answer.fault.message;
-      return { kind: 'pass', overridden: [{ check: gate.id, says, reason }] };
+      const message = answer.kind === 'wait' ? answer.reason : answer.fault.message;
+      return { kind: 'pass', overridden: [{ check: gate.id, says: message, reason }] };
     },
   };
 }

@@ -69,8 +69,8 @@ const statusOrder = ['stop', 'wait', 'pass'] as const;
 
 const describeVerdict = (answer: GateVerdict) => {
   if (answer.kind === 'stop') return { says: answer.fault.message, hint: answer.fault.remedy };
-  const says = answer.kind === 'wait' ? answer.reason : answer.overridden?.[0]?.says;
-  return says === undefined ? {} : { says };
+  const message = answer.kind === 'wait' ? answer.reason : answer.overridden?.[0]?.says;
+  return message === undefined ? {} : { says: message };
 };
 
 /** Groups machines with the same gate result, worst first. */

@@ -23,7 +23,7 @@ const refused = defineFault<undefined>('test/refused', {
 });
 
 /** An in-memory test setup. A step is done when its id is in `world`. */
-async function site() {
+async function setUp() {
   const ports = { files: new MemoryFiles(), clock: new VirtualClock() };
   const journal = await Journal.open('/journal', ports);
   const events: Event[] = [];
@@ -58,7 +58,7 @@ async function site() {
 
 describe('runPlan', () => {
   it('applies pending steps in plan order and skips those that are done', async () => {
-    const { step, run, world, applied } = await site();
+    const { step, run, world, applied } = await setUp();
     world.add('a');
     const result = await run([step('a'), step('b', ['a']), step('c', ['b']), step('d', ['a'])]);
     expect(applied.toSorted()).toEqual(['b', 'c', 'd']);
@@ -68,7 +68,7 @@ describe('runPlan', () => {
   });
 
   it('starts ready steps concurrently', async () => {
-    const { step, run, world } = await site();
+    const { step, run, world } = await setUp();
     const together = Promise.withResolvers<undefined>();
     let running = 0;
     const result = await run(
@@ -86,7 +86,7 @@ describe('runPlan', () => {
   });
 
   it('flushes the start before the effect and the confirmation after the observation', async () => {
-    const { step, run, world, journal } = await site();
+    const { step, run, world, journal } = await setUp();
     const seen: unknown[] = [];
     await run([
       step('a', [], {
@@ -101,7 +101,7 @@ describe('runPlan', () => {
   });
 
   it('holds only the dependents of a failed step', async () => {
-    const { step, run, applied } = await site();
+    const { step, run, applied } = await setUp();
     const result = await run([
       step('bad', [], {
         apply: async () => {
@@ -118,7 +118,7 @@ describe('runPlan', () => {
   });
 
   it('times out with the last status and reports that the run can be resumed', async () => {
-    const { step, run, clock, events } = await site();
+    const { step, run, clock, events } = await setUp();
     const { failed } = await run([
       step('wait', [], {
         check: async () => blocked(clock.monotonic() < 30_000 ? 'booting' : 'no address'),
@@ -134,7 +134,7 @@ describe('runPlan', () => {
   });
 
   it('reports the remaining time with each status, except while the timeout is suspended', async () => {
-    const { step, run, clock, events } = await site();
+    const { step, run, clock, events } = await setUp();
     const patient: Gate = {
       ...{ id: 'lunch', title: 'Nobody is at lunch' },
       check: async () => (clock.monotonic() < 60_000 ? { kind: 'wait', reason: 'lunch', isPatient: true } : pass),
@@ -154,7 +154,7 @@ describe('runPlan', () => {
   });
 
   it('retries after an environment fault', async () => {
-    const { step, run, world } = await site();
+    const { step, run, world } = await setUp();
     let tries = 0;
     const { failed } = await run([
       step('a', [], {
@@ -168,7 +168,7 @@ describe('runPlan', () => {
   });
 
   it('waits before reapplying a step whose effect is delayed', async () => {
-    const { step, run, world, clock } = await site();
+    const { step, run, world, clock } = await setUp();
     const at: number[] = [];
     await run([
       step('a', [], {
@@ -182,7 +182,7 @@ describe('runPlan', () => {
   });
 
   it('never repeats a once step within a run, even if its effect is delayed', async () => {
-    const { step, run } = await site();
+    const { step, run } = await setUp();
     let wipes = 0;
     const { failed } = await run([
       step('wipe', [], {
@@ -214,7 +214,7 @@ describe('runPlan', () => {
       ] as const,
     ],
   ])('does not repeat a once step that was %s, and asks the operator to decide', async (_what, records) => {
-    const { step, run, journal, applied } = await site();
+    const { step, run, journal, applied } = await setUp();
     for (const record of records) await journal.append(record);
     const { failed } = await run([step('wipe', [], { once: true })]);
     expect(applied).toEqual([]);
@@ -223,7 +223,7 @@ describe('runPlan', () => {
   });
 
   it('retries an unconfirmed once step if it provably had no effect or the operator permits it', async () => {
-    const evident = await site();
+    const evident = await setUp();
     await evident.journal.append({ type: 'step.started', step: 'wipe', memory: { boot: '1' } });
     await evident.run([
       evident.step('wipe', [], {
@@ -234,7 +234,7 @@ describe('runPlan', () => {
     ]);
     expect(evident.applied).toEqual(['wipe']);
 
-    const permitted = await site();
+    const permitted = await setUp();
     await permitted.journal.append({ type: 'step.started', step: 'wipe' });
     await permitted.journal.append({ type: 'step.permitted', step: 'wipe', reason: 'looked at it' });
     await permitted.run([permitted.step('wipe', [], { once: true })]);
@@ -242,21 +242,21 @@ describe('runPlan', () => {
   });
 
   it('limits concurrent steps of a kind and suspends the timeout of queued steps', async () => {
-    const { step, run, world, clock } = await site();
+    const { step, run, world, clock } = await setUp();
     let most = 0;
-    const underWay = new Set<string>();
+    const inProgress = new Set<string>();
     const install = (id: string): Step =>
       step(id, [], {
         once: true,
         timeout: minutes(1),
         turn: { of: 'install', limit: 2 },
         check: async () => {
-          if (world.has(id)) underWay.delete(id);
-          return world.has(id) ? done : underWay.has(id) ? blocked('installing') : todo('blank');
+          if (world.has(id)) inProgress.delete(id);
+          return world.has(id) ? done : inProgress.has(id) ? blocked('installing') : todo('blank');
         },
         apply: async () => {
-          underWay.add(id);
-          most = Math.max(most, underWay.size);
+          inProgress.add(id);
+          most = Math.max(most, inProgress.size);
           void clock.sleep(seconds(50)).then(() => world.add(id));
         },
       });
@@ -267,7 +267,7 @@ describe('runPlan', () => {
   });
 
   it('checks a queued step once, and again when it gets a slot', async () => {
-    const { step, run, world } = await site();
+    const { step, run, world } = await setUp();
     const looks: string[] = [];
     const plan = ['a', 'b', 'c'].map((id) => {
       let polls = 0;
@@ -288,7 +288,7 @@ describe('runPlan', () => {
   });
 
   it('counts steps started by an earlier run, frees the slot of a failed step, and never queues a done step', async () => {
-    const { step, run, journal, world, clock, applied } = await site();
+    const { step, run, journal, world, clock, applied } = await setUp();
     await journal.append({ type: 'step.started', step: 'begun' });
     world.add('finished');
     void clock.sleep(seconds(30)).then(() => world.add('begun'));
@@ -324,7 +324,7 @@ describe('runPlan', () => {
   });
 
   it('evaluates gates right before each apply with the check result, and journals the start only if all pass', async () => {
-    const { step, run, world, journal, events } = await site();
+    const { step, run, world, journal, events } = await setUp();
     const asked: string[] = [];
     const gate = (id: string, answers: GateVerdict[]): Gate<number> => ({
       id,
@@ -357,7 +357,7 @@ describe('runPlan', () => {
   });
 
   it('fails a step with the fault of a gate, and lets a later run start it even if it is a once step', async () => {
-    const { step, run, applied, journal } = await site();
+    const { step, run, applied, journal } = await setUp();
     const gates = (answer: GateVerdict) => [{ id: 'quorum', title: 'A majority is left', check: async () => answer }];
     const { failed } = await run([step('wipe', [], { once: true, gates: gates(stop(refused(undefined))) })]);
     expect([failed[0]?.fault.code, journal.pastOf('wipe').uncertain, applied]).toEqual(['test/refused', false, []]);
@@ -366,7 +366,7 @@ describe('runPlan', () => {
   });
 
   it('waits for an unreadable gate until the step times out, and frees its slot meanwhile', async () => {
-    const { step, run } = await site();
+    const { step, run } = await setUp();
     const turn = { of: 'install', limit: 1 };
     const silent = { id: 'quorum', title: 'A majority is left', check: () => Promise.reject(busy(undefined)) };
     const result = await run([step('a', [], { turn, gates: [silent] }), step('b', [], { turn })]);
@@ -375,7 +375,7 @@ describe('runPlan', () => {
   });
 
   it('journals overrides before the start that they apply to', async () => {
-    const { step, run, journal } = await site();
+    const { step, run, journal } = await setUp();
     const overridden = [{ check: 'memory', says: '2 GiB', reason: 'a test rack' }];
     const gate = { id: 'checks', title: 'It is fit', check: async () => ({ kind: 'pass', overridden }) as const };
     await run([step('a', [], { machine: 'node-1', gates: [gate] })]);
@@ -387,14 +387,14 @@ describe('runPlan', () => {
   });
 
   it('starts nothing if the run is interrupted while a gate is evaluated', async () => {
-    const { step, run, pause, applied, journal } = await site();
+    const { step, run, pause, applied, journal } = await setUp();
     const leave = async () => (pause.abort(), pass);
     const result = await run([step('a', [], { gates: [{ id: 'slow', title: 'A slow gate', check: leave }] })]);
     expect([result.interrupted, applied, journal.entries]).toEqual([true, [], []]);
   });
 
   it('starts nothing new on pause and waits for the step in flight', async () => {
-    const { step, run, pause, world, clock, applied, journal } = await site();
+    const { step, run, pause, world, clock, applied, journal } = await setUp();
     const result = await run([
       step('slow', [], {
         apply: async () => {
@@ -413,7 +413,7 @@ describe('runPlan', () => {
   });
 
   it('does not reapply a repeatable step on pause', async () => {
-    const { step, run, pause, applied, clock } = await site();
+    const { step, run, pause, applied, clock } = await setUp();
     const result = await run([
       step('again', [], {
         timeout: minutes(1),
@@ -428,7 +428,7 @@ describe('runPlan', () => {
   });
 
   it('does not retry a failed apply on pause', async () => {
-    const { step, run, pause } = await site();
+    const { step, run, pause } = await setUp();
     let tries = 0;
     const result = await run([
       step('failing', [], {
@@ -443,7 +443,7 @@ describe('runPlan', () => {
   });
 
   it('returns immediately on stop and leaves the step uncertain in the journal', async () => {
-    const { step, run, stop, journal, clock } = await site();
+    const { step, run, stop, journal, clock } = await setUp();
     const result = await run([
       step('slow', [], {
         check: async () => (journal.pastOf('slow').uncertain ? blocked('installing') : todo('blank')),
@@ -459,7 +459,7 @@ describe('runPlan', () => {
   });
 
   it('stops everything if the journal cannot be written', async () => {
-    const { step, run, files, applied } = await site();
+    const { step, run, files, applied } = await setUp();
     files.appendDurably = async () => {
       throw new Error('no space left on device');
     };
@@ -468,7 +468,7 @@ describe('runPlan', () => {
   });
 
   it('rejects a plan in which a step depends on an unknown step', async () => {
-    const { step, run } = await site();
+    const { step, run } = await setUp();
     await expect(run([step('a', ['nowhere'])])).rejects.toMatchObject({ code: 'core/plan-impossible' });
   });
 });

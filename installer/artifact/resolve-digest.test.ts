@@ -15,7 +15,7 @@ it.each([
     return { url: call.url, status: 401, headers: {}, text: '', body: Readable.from([]) };
   };
   const spec = rackWith({ source: { charts: 'oci://registry.lab/charts' } });
-  const deps = { spec, login: { user: 'a', password: 'b' }, askHttp: refuse, openHttp: refuse };
+  const deps = { spec, login: { user: 'a', password: 'b' }, fetchHttp: refuse, openHttp: refuse };
   expect(await resolveDigest({ kind, from }, deps, new AbortController().signal)).toEqual({
     why: expect.stringContaining('401') as string,
   });

@@ -11,7 +11,7 @@ export interface DigestDeps {
   readonly spec: RackSpec;
   /** Sent only to the host of `platform.source.charts`. */
   readonly login?: RegistryTarget['login'];
-  readonly askHttp: FetchHttp;
+  readonly fetchHttp: FetchHttp;
   readonly openHttp: OpenHttp;
 }
 
@@ -37,15 +37,15 @@ export function resolveDigest(
 
 type Resolve = (from: string, deps: DigestDeps, signal: AbortSignal) => Promise<Resolved>;
 
-const ofImage: Resolve = async (from, { spec, login, askHttp }, signal) => {
+const ofImage: Resolve = async (from, { spec, login, fetchHttp }, signal) => {
   const mirror = spec.platform?.source;
   const own = mirror && new URL(mirror.charts.replace('oci', mirror.insecure ? 'http' : 'https')).origin;
-  const ask: FetchHttp = (call) =>
-    askHttp(
+  const fetchAnswer: FetchHttp = (call) =>
+    fetchHttp(
       new URL(call.url).origin === own ? { ...call, headers: { ...basicAuthHeader(login), ...call.headers } } : call,
       signal,
     );
-  const found = await probeImage(from, spec.registries, ask, signal);
+  const found = await probeImage(from, spec.registries, fetchAnswer, signal);
   if (found.kind === 'there') return validDigest(found.digest);
   return { why: found.kind === 'missing' ? found.says : found.why };
 };
@@ -55,13 +55,13 @@ const inRegistry: Resolve = async (from, { spec, login, openHttp }, signal) => {
   const mirror = spec.platform?.source;
   const access =
     mirror && url.startsWith(`${mirror.charts}/`) ? { insecure: mirror.insecure, login } : { insecure: false };
-  const ask = connectRegistry({ url, ...access }, openHttp, signal);
+  const fetchAnswer = connectRegistry({ url, ...access }, openHttp, signal);
   const call = {
     method: 'GET',
     url: `manifests/${tag.replaceAll('+', '_')}`,
     headers: { accept: anyManifest },
   } as const;
-  const { bytes } = await ask(call, [200]);
+  const { bytes } = await fetchAnswer(call, [200]);
   const chart = digList(JSON.parse(bytes.toString()), 'layers').find(
     (one) => digText(one, 'mediaType') === chartMediaType,
   );

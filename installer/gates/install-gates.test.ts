@@ -8,7 +8,7 @@ import { installGates } from './install-gates.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
 /** Evaluates the gates of cp-1 in the given state. In the plan it was healthy, with an empty disk. */
-function ask(talos: Partial<TalosObservation> = {}, planned: Partial<PlannedFacts> = {}) {
+function evaluate(talos: Partial<TalosObservation> = {}, planned: Partial<PlannedFacts> = {}) {
   // A Talos API at a local address where nothing listens.
   const found = observationOf(1, { ...talos, address: '127.99.250.1' });
   const rack = rackOf(found, observationOf(2), observationOf(3), observationOf(4));
@@ -33,25 +33,25 @@ const stopped = (code: string, message: unknown = expect.anything()) => ({
 
 const slow = { links: [{ ...observationOf(1).links[0]!, speedMbit: 100 }] };
 const overrides = [{ check: 'link-speed', reason: 'lab' }];
-const says = 'eno1 runs at 100 Mbit/s; 1000 Mbit/s is required.';
+const message = 'eno1 runs at 100 Mbit/s; 1000 Mbit/s is required.';
 const inPlan = (more: Partial<CheckResult>): readonly CheckResult[] => [
-  { ...{ check: 'link-speed', machine: 'cp-1', status: 'fail', says }, ...more },
+  { ...{ check: 'link-speed', machine: 'cp-1', status: 'fail', says: message }, ...more },
 ];
 
 describe('installGates', () => {
   it('pass for a machine that is unchanged since the plan', async () => {
-    expect(await ask()).toEqual({ kind: 'pass', overridden: [] });
+    expect(await evaluate()).toEqual({ kind: 'pass', overridden: [] });
   });
 
   it('repeat the preflight checks', async () => {
-    expect(await ask(slow)).toMatchObject(
-      stopped('installer/machine-unfit', `Preflight checks failed on cp-1: link-speed: ${says}`),
+    expect(await evaluate(slow)).toMatchObject(
+      stopped('installer/machine-unfit', `Preflight checks failed on cp-1: link-speed: ${message}`),
     );
   });
 
   it('wait for a pending check', async () => {
     const disks = [{ ...observationOf(1).disks[0]!, isUnprobed: true }];
-    expect(await ask({ disks })).toMatchObject({
+    expect(await evaluate({ disks })).toMatchObject({
       kind: 'wait',
       reason: expect.stringContaining('install-disk-content') as string,
     });
@@ -59,38 +59,40 @@ describe('installGates', () => {
 
   it('apply an override to a check that failed in the plan, but not to a new failure', async () => {
     const passed = inPlan({ status: 'pass', says: 'eno1 runs.' });
-    expect(await ask(slow, { overrides, checks: passed })).toMatchObject(stopped('installer/machine-unfit'));
+    expect(await evaluate(slow, { overrides, checks: passed })).toMatchObject(stopped('installer/machine-unfit'));
   });
 
   it.each([
     ['record an overridden result that was not in the plan', 'eno1 runs at 10 Mbit/s; 1000 Mbit/s is required.', 1],
-    ['do not record it twice', says, 0],
+    ['do not record it twice', message, 0],
   ])('%s', async (_what, said, kept) => {
-    const answer = await ask(slow, { overrides, checks: inPlan({ says: said, override: 'lab' }) });
-    const overridden = [{ check: 'link-speed', says, reason: 'lab' }].slice(0, kept);
+    const answer = await evaluate(slow, { overrides, checks: inPlan({ says: said, override: 'lab' }) });
+    const overridden = [{ check: 'link-speed', says: message, reason: 'lab' }].slice(0, kept);
     expect(answer).toEqual({ kind: 'pass', overridden });
   });
 
   it('stop when the disk contents changed since the plan, unless an earlier run started the install', async () => {
     const disks = [{ ...observationOf(1).disks[0]!, signatures: ['xfs on nvme0n1p1'] }];
-    expect(await ask({ disks })).toMatchObject(
+    expect(await evaluate({ disks })).toMatchObject(
       stopped(
         'installer/disk-content-changed',
         expect.stringMatching(/contained nothing when the plan was made, and now contains xfs on nvme0n1p1$/),
       ),
     );
-    expect(await ask({ disks }, { contents: new Map() })).toMatchObject({ kind: 'pass' });
-    expect(await ask({ disks }, { contents: new Map([['cp-1', 'xfs on nvme0n1p1']]) })).toMatchObject({ kind: 'pass' });
+    expect(await evaluate({ disks }, { contents: new Map() })).toMatchObject({ kind: 'pass' });
+    expect(await evaluate({ disks }, { contents: new Map([['cp-1', 'xfs on nvme0n1p1']]) })).toMatchObject({
+      kind: 'pass',
+    });
   });
 
   it('stop when the certificate was not in the plan or differs from it', async () => {
-    expect(await ask({}, { certificates: new Map() })).toMatchObject(
+    expect(await evaluate({}, { certificates: new Map() })).toMatchObject(
       stopped(
         'installer/fingerprint-changed',
         'cp-1 presented no certificate when the plan was made, and now presents print-1',
       ),
     );
-    expect(await ask({ fingerprint: 'other' })).toMatchObject(
+    expect(await evaluate({ fingerprint: 'other' })).toMatchObject(
       stopped(
         'installer/fingerprint-changed',
         'cp-1 presented the certificate print-1 when the plan was made, and now presents other',

@@ -23,7 +23,7 @@ export const localClockGate = (spec: RackSpec, ports: LocalClockProbe, { checks,
   title: "This computer's clock is correct",
   async check(_found, signal) {
     const probes = { ownClock: await probeLocalClock(spec, ports, signal) };
-    const { status, says, hint = '' } = localClockCheck.judge({ spec, rack: { machines: new Map() }, probes });
+    const { status, says, hint = '' } = localClockCheck.evaluate({ spec, rack: { machines: new Map() }, probes });
     if (status !== 'fail') return pass;
     const reason = overrides.find(({ check }) => check === localClockCheck.id)?.reason;
     if (reason === undefined) return stop(localClockWrong({ says, hint }));

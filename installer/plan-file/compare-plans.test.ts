@@ -9,7 +9,7 @@ import type { PlanFile } from './plan-file.ts';
 
 const spec = healthySpec;
 const untouched: StepHistory = { uncertain: false, confirmed: false };
-const begunOn = (disk: string): StepHistory => ({ uncertain: true, confirmed: false, memory: { disk } });
+const startedOn = (disk: string): StepHistory => ({ uncertain: true, confirmed: false, memory: { disk } });
 const memoryOf = (pasts: Readonly<Record<string, StepHistory>> = {}) => ({
   installOf: (machine: string) => decodeMachineHistory(pasts[`install/${machine}`] ?? untouched),
 });
@@ -20,16 +20,16 @@ async function prepare(rack = rackOf(...[1, 2, 3, 4].map((at) => observationOf(a
   return { rack, view, disks };
 }
 
-async function keep(): Promise<Pick<PlanFile, 'facts' | 'plan'>> {
+async function save(): Promise<Pick<PlanFile, 'facts' | 'plan'>> {
   const { rack, view } = await prepare();
   return { facts: factsOf(spec, rack), plan: view };
 }
 
 describe('comparePlans', () => {
   it('treats plans as equal regardless of the order of MAC addresses', async () => {
-    const kept = await keep();
+    const saved = await save();
     const prepared = await prepare();
-    expect(await comparePlans(kept, { spec, memory: memoryOf(), now: prepared })).toEqual([]);
+    expect(await comparePlans(saved, { spec, memory: memoryOf(), now: prepared })).toEqual([]);
     const double = { name: 'eno2', mac: mac(21), isUp: true, isPhysical: true };
     const links = [...observationOf(1).links, double];
     const others = [2, 3, 4].map((at) => observationOf(at));
@@ -40,40 +40,40 @@ describe('comparePlans', () => {
   });
 
   it('refuses a plan with another digest even if all facts are equal', async () => {
-    const kept = await keep();
+    const saved = await save();
     const prepared = await prepare();
     const changes = await comparePlans(
-      { ...kept, plan: { ...kept.plan, digest: 'f'.repeat(64) } },
+      { ...saved, plan: { ...saved.plan, digest: 'f'.repeat(64) } },
       { spec, memory: memoryOf(), now: prepared },
     );
-    expect(changes).toEqual([`the plan digest was ${'f'.repeat(64)} and is ${kept.plan.digest}`]);
+    expect(changes).toEqual([`the plan digest was ${'f'.repeat(64)} and is ${saved.plan.digest}`]);
     const upgraded = { ...spec, talos: { ...spec.talos, version: 'v1.13.10' } };
-    expect(await comparePlans(kept, { spec: upgraded, memory: memoryOf(), now: prepared })).toMatchObject([
+    expect(await comparePlans(saved, { spec: upgraded, memory: memoryOf(), now: prepared })).toMatchObject([
       expect.stringMatching(/^the plan digest was/),
     ]);
   });
 
   it('lets an interrupted run resume although its first machines have changed', async () => {
-    const kept = await keep();
-    const pasts = { 'install/cp-1': begunOn('serial S1'), 'install/cp-2': begunOn('serial S2') };
+    const saved = await save();
+    const pasts = { 'install/cp-1': startedOn('serial S1'), 'install/cp-2': startedOn('serial S2') };
     const running = observationOf(1, { mode: 'configured', stage: 'running', systemDisk: 'nvme0n1' });
     const prepared = await prepare(rackOf(running, ...[2, 3, 4].map((at) => observationOf(at))), pasts);
-    expect(await comparePlans(kept, { spec, memory: memoryOf(pasts), now: prepared })).toEqual([]);
+    expect(await comparePlans(saved, { spec, memory: memoryOf(pasts), now: prepared })).toEqual([]);
   });
 
   it('refuses when an install has started on a disk other than the planned one', async () => {
-    const kept = await keep();
-    const pasts = { 'install/cp-1': begunOn('serial S9') };
+    const saved = await save();
+    const pasts = { 'install/cp-1': startedOn('serial S9') };
     const prepared = await prepare(undefined, pasts);
-    expect(await comparePlans(kept, { spec, memory: memoryOf(pasts), now: prepared })).toHaveLength(1);
+    expect(await comparePlans(saved, { spec, memory: memoryOf(pasts), now: prepared })).toHaveLength(1);
   });
 
   it('reports a changed fact instead of the digest', async () => {
-    const kept = await keep();
+    const saved = await save();
     const prepared = await prepare(
       rackOf(observationOf(1, { fingerprint: 'x' }), ...[2, 3, 4].map((at) => observationOf(at))),
     );
-    expect(await comparePlans(kept, { spec, memory: memoryOf(), now: prepared })).toEqual([
+    expect(await comparePlans(saved, { spec, memory: memoryOf(), now: prepared })).toEqual([
       'cp-1: certificate was print-1 and is x',
     ]);
   });

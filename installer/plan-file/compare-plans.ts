@@ -21,9 +21,9 @@ export async function comparePlans(
   { spec, memory, now }: PlanNow,
 ): Promise<readonly string[]> {
   const { rack, view, disks } = now;
-  const isBegun = (name: string) => memory.installOf(name).isBegun;
+  const wasStarted = (name: string) => memory.installOf(name).wasStarted;
   const rest = (some: PlanFacts): PlanFacts =>
-    Object.fromEntries(Object.entries(some).filter(([name]) => !isBegun(name)));
+    Object.fromEntries(Object.entries(some).filter(([name]) => !wasStarted(name)));
   const changes = [
     ...changedFacts(rest(facts), rest(factsOf(spec, rack))),
     ...changedFacts(rest(writesIn(plan)), rest(writesIn(view))),
@@ -31,10 +31,11 @@ export async function comparePlans(
   if (changes.length > 0) return changes;
   const planned = new Map(plan.machines.map((machine) => [machine.name, machine]));
   const machines = view.machines.map(
-    (machine) => (isBegun(machine.name) ? planned.get(machine.name) : undefined) ?? machine,
+    (machine) => (wasStarted(machine.name) ? planned.get(machine.name) : undefined) ?? machine,
   );
   // A machine that already ran from its disk at planning time has no disk in the plan.
-  const begunOn = (name: string) => (planned.get(name)?.writes === undefined ? undefined : memory.installOf(name).disk);
-  const digest = await digestPlan(spec, machines, (name) => (isBegun(name) ? begunOn(name) : disks.get(name)?.id));
+  const startedOn = (name: string) =>
+    planned.get(name)?.writes === undefined ? undefined : memory.installOf(name).disk;
+  const digest = await digestPlan(spec, machines, (name) => (wasStarted(name) ? startedOn(name) : disks.get(name)?.id));
   return digest === plan.digest ? [] : [`the plan digest was ${plan.digest} and is ${digest}`];
 }

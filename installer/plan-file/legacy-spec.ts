@@ -62,9 +62,9 @@ function withoutNewDefaults(
     Object.entries(value).flatMap(([key, given]) => {
       const named = variants.flatMap(({ properties }) => properties?.[key] ?? []);
       const [inner, at] = named.length > 0 ? [named, `${path}.${key}`] : [others, `${path}.*`];
-      const kept = withoutNewDefaults(given, inner, at, known);
-      const isDefault = named.some((one) => 'default' in one && isDeepStrictEqual(one.default, kept));
-      return isDefault && !known.has(at) ? [] : [[key, kept]];
+      const retained = withoutNewDefaults(given, inner, at, known);
+      const isDefault = named.some((one) => 'default' in one && isDeepStrictEqual(one.default, retained));
+      return isDefault && !known.has(at) ? [] : [[key, retained]];
     }),
   );
 }

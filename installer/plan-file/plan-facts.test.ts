@@ -35,8 +35,8 @@ describe('changedFacts', () => {
   it('names a machine that is gone or new in the rack file', () => {
     const { 'cp-1': _, ...without } = facts();
     expect(changedFacts(without, facts()).join()).toContain('cp-1: mode was not there and is maintenance');
-    const silent = factsOf(healthySpec, rackOf(observationOf(2)));
-    expect(changedFacts(facts(), silent).join()).toContain('cp-1: machine was not there and is absent');
+    const unreachable = factsOf(healthySpec, rackOf(observationOf(2)));
+    expect(changedFacts(facts(), unreachable).join()).toContain('cp-1: machine was not there and is absent');
   });
 
   it('names a machine that was blocked in the plan and would now be written', () => {

@@ -19,8 +19,8 @@ describe('a plan file', () => {
   });
 
   it('is the same plan in another format and key order', async () => {
-    const sealed = parse(await renderPlanFile(file, 'json')) as Record<string, unknown>;
-    expect(await read(stringify(Object.fromEntries(Object.entries(sealed).reverse())))).toEqual(file);
+    const parsed = parse(await renderPlanFile(file, 'json')) as Record<string, unknown>;
+    expect(await read(stringify(Object.fromEntries(Object.entries(parsed).reverse())))).toEqual(file);
   });
 
   it.each([

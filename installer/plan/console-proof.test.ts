@@ -20,7 +20,7 @@ const [entry] = healthySpec.machines as [MachineSpec];
  * The plan and check results for a machine that presents a certificate and has printed the fingerprint `own` on its
  * console.
  */
-async function judge(shown: string) {
+async function evaluate(shown: string) {
   const spec = { ...healthySpec, machines: [entry] };
   const rackFile: RackFile = { file: 'rack.yaml', spec, place: () => ({ file: 'rack.yaml', path: '' }) };
   const rack = rackOf(observationOf(1, { fingerprint: shown }));
@@ -53,9 +53,9 @@ async function judge(shown: string) {
 }
 
 it('verifies a machine by the fingerprint on its serial console, without a manual comparison', async () => {
-  expect(await judge(own)).toEqual({ known: 'proven', certificate: 'pass' });
+  expect(await evaluate(own)).toEqual({ known: 'proven', certificate: 'pass' });
 });
 
 it('sends no config to a machine whose certificate differs from its console', async () => {
-  expect(await judge(another)).toEqual({ known: 'claimed', certificate: 'fail' });
+  expect(await evaluate(another)).toEqual({ known: 'claimed', certificate: 'fail' });
 });

@@ -106,14 +106,14 @@ export function installDeps(
           // The config contains the cluster secrets, so pin the connection to the machine that was inspected.
           const { address, fingerprint = '' } = observation;
           const client = connectTalos({ address, pinned: await pinTalos({ address }, fingerprint, { signal }) });
-          const keep = (disk: Disk, id: DiskId) => memory.recordDiskLayout(name, disk, id);
+          const record = (disk: Disk, id: DiskId) => memory.recordDiskLayout(name, disk, id);
           const job = {
             spec,
             entry,
             observation,
             secrets: bundle,
             approved: approved.get(name),
-            recordDiskLayout: keep,
+            recordDiskLayout: record,
             recordConfig: (config: string) => recordConfig(name, { config, running: '' }),
           };
           await configureMachine(job, client, signal).finally(() => client.close());
@@ -122,7 +122,7 @@ export function installDeps(
     },
     vitals: (entry, signal) => talos(entry, (client) => readTalosNodeHealth(client, { signal })),
     etcd: {
-      askEtcd: (entry, signal) => talos(entry, (client) => readEtcdState(client, signal)).catch(unreachableView),
+      queryEtcd: (entry, signal) => talos(entry, (client) => readEtcdState(client, signal)).catch(unreachableView),
       bootstrap: (entry, signal) =>
         talos(entry, (client) => client.bootstrap({ signal })).catch(ignoreAlreadyBootstrapped),
     },

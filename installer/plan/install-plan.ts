@@ -28,7 +28,7 @@ export interface InstallDeps {
   readonly tell: (remark: string) => void;
   readonly machine: (name: string) => InstallMachine;
   readonly vitals: ReadVitals;
-  readonly etcd: Pick<BootstrapEtcd, 'askEtcd' | 'bootstrap'>;
+  readonly etcd: Pick<BootstrapEtcd, 'queryEtcd' | 'bootstrap'>;
   /** Reads the state of etcd from these control planes. */
   readonly etcdCluster: (controlPlanes: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly talosconfig: Omit<WriteAccessFile, 'after'>;
@@ -71,7 +71,7 @@ export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manif
       ...bootstrapEtcd({ controlPlanes, after: controlPlanes.map((entry) => installStepId(entry.name)), ...etcd }),
       gates,
     },
-    joinEtcd({ controlPlanes, after: ['bootstrap-etcd'], askEtcd: etcd.askEtcd }),
+    joinEtcd({ controlPlanes, after: ['bootstrap-etcd'], queryEtcd: etcd.queryEtcd }),
     // A worker's Talos API opens once it reaches a control plane at the VIP, which needs etcd. This also keeps worker
     // disks untouched if the control plane does not come up.
     ...install(workers, ['bootstrap-etcd']),

@@ -21,7 +21,7 @@ const joinsCluster = defineFault<{ names: readonly string[] }>('installer/joins-
 export function ensureNoneJoins({ memory, options }: Pick<OpenRack, 'memory' | 'options'>): void {
   if (!memory.hasCluster()) return;
   const names = options.rackFile.spec.machines
-    .filter(({ name, role }) => role === 'controlplane' && !memory.installOf(name).isBegun)
+    .filter(({ name, role }) => role === 'controlplane' && !memory.installOf(name).wasStarted)
     .map(({ name }) => name);
   if (names.length > 0) throw joinsCluster({ names });
 }

@@ -29,8 +29,8 @@ const usual = {
   isInterrupted: false,
 };
 
-async function up(wish: Partial<typeof usual> = {}) {
-  const { installed, pooled, storage, hadVolumes, isProven, isInterrupted } = { ...usual, ...wish };
+async function up(overrides: Partial<typeof usual> = {}) {
+  const { installed, pooled, storage, hadVolumes, isProven, isInterrupted } = { ...usual, ...overrides };
   const did: string[] = [];
   const rack = {
     options: { rackFile: parseRackFile('lab.yaml', text(storage)) },
@@ -84,7 +84,7 @@ describe('up with a platform that needs volumes', () => {
     ['the install was only shown', { installed: { kind: 'shown', steps: 3 } }],
     ['the rack file has no data disks', { storage: '' }],
     ['volumes already exist', { hadVolumes: true }],
-  ])('leaves all data disks alone when %s', async (_, wish) => {
-    expect((await up(wish)).did).toEqual([]);
+  ])('leaves all data disks alone when %s', async (_, overrides) => {
+    expect((await up(overrides)).did).toEqual([]);
   });
 });

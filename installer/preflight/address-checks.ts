@@ -10,7 +10,7 @@ export const addressChecks: readonly MachineCheck[] = [
   {
     id: 'address-free',
     title: 'its IP address is not in use by another host',
-    judge: ({ entry, rack, machine, talos, probes: { address } }) => {
+    evaluate: ({ entry, rack, machine, talos, probes: { address } }) => {
       if (machine === undefined || talos === undefined) return notReachableYet(entry.name);
       const hint = `Identify the other host (look up its MAC address on the switch), or give ${entry.name} another address.`;
       const other = [...rack.machines.values()].find(
@@ -29,15 +29,17 @@ export const addressChecks: readonly MachineCheck[] = [
   {
     id: 'clock',
     title: 'its clock is correct',
-    judge: ({ entry, talos, probes: { clock }, now }) => {
+    evaluate: ({ entry, talos, probes: { clock }, now }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const hint = "Set the machine's clock in its firmware or BMC, or correct the clock of this computer.";
       if (clock?.kind === 'told') {
         const { aheadOfUs, roundTrip } = clock;
-        const says = `Its clock is ${seconds(Math.abs(aheadOfUs))} ${aheadOfUs < 0 ? 'behind' : 'ahead of'} this computer's`;
+        const message = `Its clock is ${seconds(Math.abs(aheadOfUs))} ${aheadOfUs < 0 ? 'behind' : 'ahead of'} this computer's`;
         if (Math.abs(aheadOfUs) - roundTrip > maxClockSkew)
-          return fail(`${says}, which is too much for etcd and certificates.`, hint);
-        return pass(Math.abs(aheadOfUs) > warnClockSkew ? `${says}, which is more than recommended.` : `${says}.`);
+          return fail(`${message}, which is too much for etcd and certificates.`, hint);
+        return pass(
+          Math.abs(aheadOfUs) > warnClockSkew ? `${message}, which is more than recommended.` : `${message}.`,
+        );
       }
       const started = parseTimestamp(talos.bootMark) ?? now;
       if (started - now > maxClockSkew)
@@ -51,7 +53,7 @@ export const addressChecks: readonly MachineCheck[] = [
   {
     id: 'time-sync',
     title: 'it reaches its NTP server and agrees with it',
-    judge: ({ entry, talos, probes: { clock } }) => {
+    evaluate: ({ entry, talos, probes: { clock } }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const server = clock?.kind === 'told' ? clock.itsServer : clock;
       if (server === undefined || 'why' in server)
@@ -60,9 +62,9 @@ export const addressChecks: readonly MachineCheck[] = [
           'Set network.timeServers to servers that it can reach.',
         );
       const { name, ahead } = server;
-      const says = `Its clock is ${seconds(Math.abs(ahead))} ${ahead < 0 ? 'behind' : 'ahead of'} ${name}.`;
-      if (Math.abs(ahead) <= maxClockSkew) return pass(says);
-      return fail(says, 'Wait for the clock to synchronize, or set it on the machine.');
+      const message = `Its clock is ${seconds(Math.abs(ahead))} ${ahead < 0 ? 'behind' : 'ahead of'} ${name}.`;
+      if (Math.abs(ahead) <= maxClockSkew) return pass(message);
+      return fail(message, 'Wait for the clock to synchronize, or set it on the machine.');
     },
   },
 ];

@@ -38,18 +38,18 @@ interface CheckRow {
 
 /** A preflight check of one machine: a pure function of the known facts. */
 export interface MachineCheck extends CheckRow {
-  readonly judge: (subject: MachineSubject) => Finding;
+  readonly evaluate: (subject: MachineSubject) => Finding;
 }
 
 /** A preflight check of the whole rack. If it fails, no disk is written. */
 export interface RackCheck extends CheckRow {
-  readonly judge: (subject: RackSubject) => Finding;
+  readonly evaluate: (subject: RackSubject) => Finding;
 }
 
-export const pass = (says: string): Finding => ({ status: 'pass', says });
-export const fail = (says: string, hint: string): Finding => ({ status: 'fail', says, hint });
-export const pending = (says: string, hint: string): Finding => ({ status: 'pending', says, hint });
-export const unknown = (says: string, hint: string): Finding => ({ status: 'unknown', says, hint });
+export const pass = (message: string): Finding => ({ status: 'pass', says: message });
+export const fail = (message: string, hint: string): Finding => ({ status: 'fail', says: message, hint });
+export const pending = (message: string, hint: string): Finding => ({ status: 'pending', says: message, hint });
+export const unknown = (message: string, hint: string): Finding => ({ status: 'unknown', says: message, hint });
 
 /** The result of a check that needs facts from an unreachable machine. */
 export const notReachableYet = (name: string): Finding =>

@@ -10,7 +10,7 @@ import { fail, pass, type RackCheck, unknown } from './check.ts';
 export const configCheck: RackCheck = {
   id: 'machine-configs',
   title: 'patches refer only to links that their machines have',
-  judge: ({ spec, rack }) => {
+  evaluate: ({ spec, rack }) => {
     const unread: string[] = [];
     for (const entry of spec.machines) {
       const resolution = resolveMachine(entry, spec, rack);

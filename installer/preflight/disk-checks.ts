@@ -30,12 +30,12 @@ const probeTimeout: Millis = minutes(10);
  * that.
  */
 const ofInstallDisk =
-  (judge: (disk: Disk, subject: MachineSubject) => Finding) =>
+  (evaluate: (disk: Disk, subject: MachineSubject) => Finding) =>
   (subject: MachineSubject): Finding => {
     const { entry, talos } = subject;
     if (talos === undefined) return notReachableYet(entry.name);
     const choice = resolveDisk(entry.disk, talos.disks);
-    if (choice.kind === 'one' || choice.kind === 'nameless') return judge(choice.disk, subject);
+    if (choice.kind === 'one' || choice.kind === 'nameless') return evaluate(choice.disk, subject);
     return unknown(
       `The selector does not resolve to one install disk (${choice.kind}).`,
       'See the install-disk check.',
@@ -61,7 +61,7 @@ export const diskChecks: readonly MachineCheck[] = [
     id: 'install-disk',
     title: 'exactly one disk matches, with a unique serial or WWID',
     isFinal: true,
-    judge: ({ entry, talos }) => {
+    evaluate: ({ entry, talos }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const choice = resolveDisk(entry.disk, talos.disks);
       switch (choice.kind) {
@@ -91,12 +91,12 @@ export const diskChecks: readonly MachineCheck[] = [
     id: 'install-disk-content',
     title: 'the contents of the install disk are known before it is wiped',
     isFinal: true,
-    judge: ofInstallDisk((disk, subject) => {
+    evaluate: ofInstallDisk((disk, subject) => {
       if (disk.isUnprobed === true) {
-        const says = `Talos has not probed ${disk.path}`;
+        const message = `Talos has not probed ${disk.path}`;
         return isOverdue(subject)
-          ? fail(`${says} since it booted.`, "The disk may be faulty: check the machine's kernel log.")
-          : pending(`${says} yet.`, 'Talos probes disks soon after it boots.');
+          ? fail(`${message} since it booted.`, "The disk may be faulty: check the machine's kernel log.")
+          : pending(`${message} yet.`, 'Talos probes disks soon after it boots.');
       }
       if (disk.signatures.length === 0) return pass(`Talos found no known signature on ${disk.path}.`);
       return pass(`${disk.path} contains ${disk.signatures.join(', ')}: all of it will be lost.`);
@@ -105,17 +105,17 @@ export const diskChecks: readonly MachineCheck[] = [
   {
     id: 'install-disk-size',
     title: 'the install disk is large enough',
-    judge: ofInstallDisk((disk) => {
+    evaluate: ofInstallDisk((disk) => {
       const size = Math.round(Number(disk.sizeBytes) / gigabyte);
       if (disk.sizeBytes === 0n) return unknown(`${disk.path} does not report its size.`, 'Check its disk controller.');
-      const says = `${disk.path} has ${size} GB; Talos needs ${minGigabytes} GB.`;
-      return size >= minGigabytes ? pass(says) : fail(says, 'Choose a larger disk.');
+      const message = `${disk.path} has ${size} GB; Talos needs ${minGigabytes} GB.`;
+      return size >= minGigabytes ? pass(message) : fail(message, 'Choose a larger disk.');
     }),
   },
   {
     id: 'install-disk-fixed',
     title: 'the install disk is not removable',
-    judge: ofInstallDisk(({ path, transport }) => {
+    evaluate: ofInstallDisk(({ path, transport }) => {
       if (transport === undefined || transport === '')
         return unknown(`The transport of ${path} is unknown.`, 'Inspect the machine.');
       if (transport !== 'usb' && transport !== 'mmc') return pass(`${path} is attached by ${transport}.`);
@@ -128,7 +128,7 @@ export const diskChecks: readonly MachineCheck[] = [
   {
     id: 'install-disk-alone',
     title: 'the install disk shares no array or volume group with another disk',
-    judge: ofInstallDisk((disk, subject) => {
+    evaluate: ofInstallDisk((disk, subject) => {
       const { disks = [] } = subject.talos ?? {};
       const unprobed = (some: readonly Disk[]) =>
         isOverdue(subject)
@@ -154,7 +154,7 @@ export const diskChecks: readonly MachineCheck[] = [
     id: 'old-install',
     title: 'no disk has an old Talos install that would boot instead',
     isFinal: true,
-    judge: ({ entry, talos, now }) => {
+    evaluate: ({ entry, talos, now }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const metas = (talos.leftovers ?? []).filter(({ label }) => label === 'META').map(({ disk }) => `/dev/${disk}`);
       const found = talos.systemDisk === undefined ? metas : [`/dev/${talos.systemDisk}`];
@@ -176,7 +176,7 @@ export const diskChecks: readonly MachineCheck[] = [
   {
     id: 'data-disks',
     title: 'the data disks are present, and other disks are left untouched',
-    judge: ({ entry, talos }) => {
+    evaluate: ({ entry, talos }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const { disks } = talos;
       const choice = resolveDisk(entry.disk, disks);
@@ -195,7 +195,7 @@ export const diskChecks: readonly MachineCheck[] = [
   {
     id: 'disk-latency',
     title: 'the install disk is fast enough for etcd',
-    judge: ofInstallDisk(({ path, rotational }, { entry }) => {
+    evaluate: ofInstallDisk(({ path, rotational }, { entry }) => {
       if (entry.role === 'worker') return pass('A worker does not run etcd.');
       if (rotational)
         return fail(

@@ -17,7 +17,7 @@ export const hardwareChecks: readonly MachineCheck[] = [
   {
     id: 'cpu',
     title: 'enough CPU cores for the role',
-    judge: (subject) => {
+    evaluate: (subject) => {
       const { entry, talos } = subject;
       if (talos === undefined) return notReachableYet(entry.name);
       const processors = talos.hardware?.processors;
@@ -26,28 +26,28 @@ export const hardwareChecks: readonly MachineCheck[] = [
         return unknown(`The number of CPU cores is unknown: ${whyUnknown(subject, 'processors')}.`, inventoryHint);
       const cores = processors.reduce((sum, one) => sum + (one.cores ?? 0), 0);
       const wanted = minimum[entry.role].cores;
-      const says = `It has ${plural(cores, 'core')}; a ${entry.role} needs ${wanted}.`;
-      return cores >= wanted ? pass(says) : fail(says, 'Use a larger machine, or make it a worker.');
+      const message = `It has ${plural(cores, 'core')}; a ${entry.role} needs ${wanted}.`;
+      return cores >= wanted ? pass(message) : fail(message, 'Use a larger machine, or make it a worker.');
     },
   },
   {
     id: 'memory',
     title: 'enough memory for the role',
-    judge: (subject) => {
+    evaluate: (subject) => {
       const { entry, talos } = subject;
       if (talos === undefined) return notReachableYet(entry.name);
       const memory = talos.hardware?.memory;
       if (memory === undefined || memory.totalMiB === 0)
         return unknown(`The memory size is unknown: ${whyUnknown(subject, 'memory')}.`, inventoryHint);
       const wanted = minimum[entry.role].memoryMiB;
-      const says = `It has ${memory.totalMiB} MiB; a ${entry.role} needs ${wanted} MiB.`;
-      return memory.totalMiB >= wanted ? pass(says) : fail(says, 'Add memory, or make it a worker.');
+      const message = `It has ${memory.totalMiB} MiB; a ${entry.role} needs ${wanted} MiB.`;
+      return memory.totalMiB >= wanted ? pass(message) : fail(message, 'Add memory, or make it a worker.');
     },
   },
   {
     id: 'firmware-mode',
     title: 'it booted in UEFI mode',
-    judge: (subject) => {
+    evaluate: (subject) => {
       const { entry, talos } = subject;
       if (talos === undefined) return notReachableYet(entry.name);
       const mode = talos.hardware?.firmwareMode;
@@ -63,7 +63,7 @@ export const hardwareChecks: readonly MachineCheck[] = [
   {
     id: 'secure-boot',
     title: 'the installer matches the Secure Boot state',
-    judge: (subject) => {
+    evaluate: (subject) => {
       const { spec, entry, talos } = subject;
       if (talos === undefined) return notReachableYet(entry.name);
       const isOn = talos.hardware?.secureBoot;
@@ -89,15 +89,15 @@ export const hardwareChecks: readonly MachineCheck[] = [
   {
     id: 'talos-version',
     title: 'the booted Talos accepts the config of the version to install',
-    judge: ({ spec, entry, talos }) => {
+    evaluate: ({ spec, entry, talos }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const [booted, wanted] = [minorNumber(talos.version), minorNumber(spec.talos.version)];
       if (booted === undefined || wanted === undefined)
         return unknown(`It reports an unrecognized version: Talos ${talos.version}.`, 'Boot it from a Talos release.');
-      const says = `It booted Talos ${talos.version}; ${spec.talos.version} will be installed.`;
+      const message = `It booted Talos ${talos.version}; ${spec.talos.version} will be installed.`;
       // An older Talos rejects the keys of a newer config; a newer one accepts an older config.
-      if (booted >= wanted) return pass(says);
-      return fail(says, `Download the UKI of Talos ${minorOf(spec.talos.version)} and reboot the machine.`);
+      if (booted >= wanted) return pass(message);
+      return fail(message, `Download the UKI of Talos ${minorOf(spec.talos.version)} and reboot the machine.`);
     },
   },
 ];

@@ -10,7 +10,7 @@ export const identityChecks: readonly MachineCheck[] = [
   {
     id: 'reachable',
     title: 'Talos is reachable in maintenance mode',
-    judge: ({ entry, machine, talos }) => {
+    evaluate: ({ entry, machine, talos }) => {
       if (talos?.mode === 'maintenance') return pass(`Talos ${talos.version} is reachable at ${talos.address}.`);
       if (talos !== undefined)
         return fail(
@@ -29,7 +29,7 @@ export const identityChecks: readonly MachineCheck[] = [
     id: 'identity',
     title: 'it is uniquely identified as the intended machine',
     isFinal: true,
-    judge: ({ spec, entry, rack, machine }) => {
+    evaluate: ({ spec, entry, rack, machine }) => {
       if (machine === undefined) return notReachableYet(entry.name);
       const { uuid, macs, conflicts = [], rivals = [] } = machine;
       if (rivals.length > 0)
@@ -60,7 +60,7 @@ export const identityChecks: readonly MachineCheck[] = [
     id: 'certificate',
     title: 'its certificate fingerprint matches the one on its console',
     isFinal: true,
-    judge: ({ entry, talos }) => {
+    evaluate: ({ entry, talos }) => {
       const { name, fingerprint: given } = entry;
       if (talos === undefined) return notReachableYet(name);
       const { fingerprint: shown = 'none' } = talos;
@@ -80,7 +80,7 @@ export const identityChecks: readonly MachineCheck[] = [
     id: 'hostname',
     title: 'the hostname is valid and unique',
     isOfFile: true,
-    judge: ({ spec, entry: { name } }) => {
+    evaluate: ({ spec, entry: { name } }) => {
       if (!hostName.test(name) || name === 'localhost')
         return fail(
           `${name} is not a valid hostname.`,
@@ -94,7 +94,7 @@ export const identityChecks: readonly MachineCheck[] = [
   {
     id: 'bmc',
     title: 'the BMC is reachable',
-    judge: ({ entry, probes: { bmc } }) => {
+    evaluate: ({ entry, probes: { bmc } }) => {
       if (bmc === undefined)
         return unknown(
           `The rack file names no BMC for ${entry.name}.`,

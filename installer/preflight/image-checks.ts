@@ -7,7 +7,7 @@ export const imageChecks: readonly MachineCheck[] = [
   {
     id: 'schematic',
     title: 'the installed image has the extensions of the booted one',
-    judge: ({ spec, entry, talos }) => {
+    evaluate: ({ spec, entry, talos }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       if (talos.image === undefined) {
         const why = talos.unknown?.find(({ fact }) => fact === 'image')?.why ?? 'Talos does not report them';
@@ -33,7 +33,7 @@ export const imageChecks: readonly MachineCheck[] = [
   {
     id: 'drbd-transport',
     title: 'DRBD will be able to connect to its peers',
-    judge: ({ spec, entry, talos }) => {
+    evaluate: ({ spec, entry, talos }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const { version } = spec.talos;
       if (!loadsNothingOnDemand.test(version)) return pass(`Talos ${version} loads the DRBD modules on demand.`);

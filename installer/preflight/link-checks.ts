@@ -15,7 +15,7 @@ export const linkChecks: readonly MachineCheck[] = [
   {
     id: 'link-speed',
     title: 'the network links are up and fast enough',
-    judge: ({ entry, talos }) => {
+    evaluate: ({ entry, talos }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const carrier = talos.addresses.find(({ cidr }) => cidr.split('/')[0] === talos.address)?.link;
       const used = talos.links.filter((link) => link.isPhysical && isUsed(entry, link, carrier));
@@ -31,14 +31,14 @@ export const linkChecks: readonly MachineCheck[] = [
       if (unknownSpeed.length > 0)
         return unknown(`The link is up, but no speed is reported for ${namesOf(unknownSpeed)}.`, cableHint);
       const slow = used.filter(({ speedMbit = 0 }) => speedMbit < minMbit);
-      const says = used.map(({ name, speedMbit = 0 }) => `${name} runs at ${speedMbit} Mbit/s`).join(', ');
-      return slow.length === 0 ? pass(`${says}.`) : fail(`${says}; ${minMbit} Mbit/s is required.`, cableHint);
+      const message = used.map(({ name, speedMbit = 0 }) => `${name} runs at ${speedMbit} Mbit/s`).join(', ');
+      return slow.length === 0 ? pass(`${message}.`) : fail(`${message}; ${minMbit} Mbit/s is required.`, cableHint);
     },
   },
   {
     id: 'bond',
     title: 'the bond has its members and its LACP partner',
-    judge: ({ entry, talos }) => {
+    evaluate: ({ entry, talos }) => {
       const bond = entry.network?.bond;
       if (bond === undefined) return pass('It has no bond.');
       if (talos === undefined) return notReachableYet(entry.name);
@@ -58,12 +58,12 @@ export const linkChecks: readonly MachineCheck[] = [
         );
       const down = members.filter(({ isUp }) => !isUp);
       if (down.length > 0) return fail(`No link on ${namesOf(down)} of ${bond.name}.`, hint);
-      const says = `${namesOf(members)} of ${bond.name} ${members.length === 1 ? 'is' : 'are'} up`;
-      if (bond.mode !== '802.3ad') return pass(`${says}.`);
+      const message = `${namesOf(members)} of ${bond.name} ${members.length === 1 ? 'is' : 'are'} up`;
+      if (bond.mode !== '802.3ad') return pass(`${message}.`);
       const seen = talos.links.find((link) => link.bond?.mode === '802.3ad' && isBondOf(link, members));
       if (seen === undefined)
         return unknown(
-          `${says}; LACP on the switch can only be verified with a bond, and the machine booted without one.`,
+          `${message}; LACP on the switch can only be verified with a bond, and the machine booted without one.`,
           `Check the LACP group on the switch, or boot ${entry.name} with the kernel argument bond=${bond.name}:${members.map(({ name }) => name).join(',')}:mode=802.3ad.`,
         );
       // The bond's speed is the sum of its active LACP members. Without a partner, only one is active.
@@ -81,7 +81,7 @@ export const linkChecks: readonly MachineCheck[] = [
   {
     id: 'mtu',
     title: 'all machines use the same MTU, and the network supports it',
-    judge: ({ spec, entry, talos, probes: { packets } }) => {
+    evaluate: ({ spec, entry, talos, probes: { packets } }) => {
       const wanted = entry.network?.mtu ?? defaultMtu;
       const others = spec.machines.filter((other) => (other.network?.mtu ?? defaultMtu) !== wanted);
       if (others.length > 0)

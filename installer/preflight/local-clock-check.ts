@@ -10,7 +10,7 @@ const warnClockSkew = 1000;
 export const localClockCheck: RackCheck = {
   id: 'own-clock',
   title: "this computer's clock is correct",
-  judge: ({ probes: { ownClock } }) => {
+  evaluate: ({ probes: { ownClock } }) => {
     const hint =
       'Synchronize it with chrony or systemd-timesyncd, or set network.timeServers to a server that both this computer and the machines can reach.';
     if (ownClock === undefined) return unknown('The clock of this computer was not checked.', hint);
@@ -18,17 +18,17 @@ export const localClockCheck: RackCheck = {
     const offsets = servers.flatMap(({ server, aheadOfServer, roundTrip = 0 }) =>
       aheadOfServer === undefined ? [] : [{ server, aheadOfServer, roundTrip }],
     );
-    const says = offsets
+    const message = offsets
       .map(({ server, aheadOfServer }) => {
         const span = `${(Math.abs(aheadOfServer) / 1000).toFixed(1)} s`;
         return `${span} ${aheadOfServer < 0 ? 'behind' : 'ahead of'} ${server}`;
       })
       .join(', ');
     if (offsets.some(({ aheadOfServer, roundTrip }) => Math.abs(aheadOfServer) - roundTrip > maxClockSkew))
-      return fail(`The clock of this computer is ${says}.`, hint);
+      return fail(`The clock of this computer is ${message}.`, hint);
     const isSlightly = offsets.some(({ aheadOfServer }) => Math.abs(aheadOfServer) > warnClockSkew);
     if (offsets.length > 0)
-      return pass(`The clock of this computer is ${says}${isSlightly ? ', which is more than recommended' : ''}.`);
+      return pass(`The clock of this computer is ${message}${isSlightly ? ', which is more than recommended' : ''}.`);
     const unreachable = servers.map(({ server }) => server).join(', ');
     const noServer = unreachable === '' ? 'no NTP server is configured' : `this computer cannot reach ${unreachable}`;
     if (isSynchronized === true) return pass(`The operating system reports its clock as synchronized; ${noServer}.`);

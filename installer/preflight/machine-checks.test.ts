@@ -367,7 +367,7 @@ const cases: readonly (readonly [string, Status, Change, RegExp])[] = [
 
 describe('the preflight checks of a machine', () => {
   it.each(cases)('%s: %s', (id, status, change, words) => {
-    const finding = machineChecks.find((check) => check.id === id)!.judge(machineSubject(change));
+    const finding = machineChecks.find((check) => check.id === id)!.evaluate(machineSubject(change));
     expect(finding).toMatchObject({ status, says: expect.stringMatching(words) as string });
     expect(finding.hint === undefined).toBe(status === 'pass');
   });
@@ -385,8 +385,8 @@ describe('the preflight checks of a machine', () => {
 
   it('never pass for an unreachable machine if they need its facts', () => {
     const needs = machineChecks.filter(({ id, isOfFile }) => isOfFile !== true && id !== 'bmc' && id !== 'bond');
-    for (const { id, judge } of needs) {
-      const { status } = judge(
+    for (const { id, evaluate } of needs) {
+      const { status } = evaluate(
         machineSubject({ isSilent: true, machine: { uuid: undefined as never }, entry: { mac: undefined } }),
       );
       expect([id, status]).not.toEqual([id, 'pass']);

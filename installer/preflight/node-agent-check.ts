@@ -9,7 +9,7 @@ const push = 'Run rackwright node-agent push, and make sure that the nodes can r
 export const nodeAgentCheck: RackCheck = {
   id: 'node-agent-image',
   title: 'the registry has the node agent image',
-  judge(subject) {
+  evaluate(subject) {
     const { spec, probes } = subject;
     const { nodeAgent: image } = spec;
     if (image === undefined) {

@@ -128,7 +128,7 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, Re
 
 describe('the preflight checks of the rack', () => {
   it.each(cases)('%s: %s', (id, status, change, words) => {
-    const finding = rackChecks.find((check) => check.id === id)!.judge(rackSubject(change));
+    const finding = rackChecks.find((check) => check.id === id)!.evaluate(rackSubject(change));
     expect(finding).toMatchObject({ status, says: expect.stringMatching(words) as string });
     expect(finding.hint === undefined).toBe(status === 'pass');
   });

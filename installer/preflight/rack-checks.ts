@@ -21,17 +21,20 @@ export const rackChecks: readonly RackCheck[] = [
     id: 'control-planes',
     title: 'an odd number of control planes',
     isOfFile: true,
-    judge: ({ spec }) => {
+    evaluate: ({ spec }) => {
       const count = controlPlanes(spec).length;
-      const says = plural(count, 'control plane');
-      if (count % 2 === 1) return pass(`The rack has ${says}: ${(count - 1) / 2} may fail.`);
-      return fail(`The rack has ${says}.`, 'Use an odd number: it tolerates as many failures with one machine less.');
+      const message = plural(count, 'control plane');
+      if (count % 2 === 1) return pass(`The rack has ${message}: ${(count - 1) / 2} may fail.`);
+      return fail(
+        `The rack has ${message}.`,
+        'Use an odd number: it tolerates as many failures with one machine less.',
+      );
     },
   },
   {
     id: 'failure-domains',
     title: 'control planes are in separate failure domains',
-    judge: ({ spec }) => {
+    evaluate: ({ spec }) => {
       const members = controlPlanes(spec);
       if (members.length === 1) return pass('There is one control plane.');
       const unnamed = members.filter(({ failureDomain }) => failureDomain === undefined);
@@ -52,7 +55,7 @@ export const rackChecks: readonly RackCheck[] = [
     id: 'subnets',
     title: 'the node, pod and service subnets do not overlap',
     isOfFile: true,
-    judge: ({ spec: { network, cluster, machines }, rack }) => {
+    evaluate: ({ spec: { network, cluster, machines }, rack }) => {
       const named = [
         ['network.subnet', network.subnet],
         ['cluster.podSubnet', cluster.podSubnet],
@@ -76,7 +79,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'vip',
     title: 'the VIP is unused and in the subnet',
-    judge: ({ spec, rack, probes: { vip } }) => {
+    evaluate: ({ spec, rack, probes: { vip } }) => {
       const { vip: address } = spec.network;
       if (address === undefined) return pass('The rack has no VIP: the Kubernetes API is at network.endpoint.');
       const { subnet } = subnetOf(spec, address);
@@ -103,7 +106,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'gateway',
     title: 'the gateway is reachable',
-    judge: ({ spec: { network }, probes: { gateway } }) => {
+    evaluate: ({ spec: { network }, probes: { gateway } }) => {
       if (network.gateway === undefined)
         return unknown('The rack file names no gateway.', 'See the default-route check.');
       if (gateway === undefined || gateway.kind === 'unasked')
@@ -119,7 +122,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'default-route',
     title: 'there is a route to everything that machines need outside their subnet',
-    judge: ({ spec: { network, machines } }) => {
+    evaluate: ({ spec: { network, machines } }) => {
       const range = parseIpv4Subnet(network.subnet);
       if (network.gateway !== undefined) return pass(`The default gateway is ${network.gateway}.`);
       const outside = [...network.nameservers, ...network.timeServers].filter((place) => {
@@ -139,7 +142,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'dns',
     title: 'the DNS servers respond and have no wildcard record',
-    judge: ({ spec: { network }, probes: { dns } }) => {
+    evaluate: ({ spec: { network }, probes: { dns } }) => {
       if (dns !== undefined && parseIpv4(dns.name) !== undefined)
         return pass(`DNS is not needed: machines pull images from ${dns.name}.`);
       if (network.nameservers.length === 0 || dns === undefined)
@@ -147,8 +150,8 @@ export const rackChecks: readonly RackCheck[] = [
           network.nameservers.length === 0 ? 'The rack file names no DNS server.' : 'The DNS servers were not queried.',
           'Set network.nameservers, or make sure that DHCP provides them.',
         );
-      const said = network.nameservers.map((server) => [server, dns.answers.get(server)] as const);
-      for (const [server, answer] of said) {
+      const answers = network.nameservers.map((server) => [server, dns.answers.get(server)] as const);
+      for (const [server, answer] of answers) {
         if (answer === undefined)
           return unknown(
             `${server} was not queried.`,
@@ -170,7 +173,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'installer-image',
     title: 'the registry has the Talos installer image',
-    judge: ({ probes: { image } }) => {
+    evaluate: ({ probes: { image } }) => {
       const hint =
         'Correct the talos section of the rack file, mirror the image, or make sure that the machines can reach the registry.';
       if (image === undefined) return unknown('The registry was not queried.', hint);
@@ -185,7 +188,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'network-between',
     title: 'the machines are on one network',
-    judge: ({ spec, rack, probes: { roundTrips } }: RackSubject) => {
+    evaluate: ({ spec, rack, probes: { roundTrips } }: RackSubject) => {
       if (spec.machines.length === 1) return pass('There is one machine.');
       // A machine whose address will be on a VLAN may boot in another network.
       const outside = spec.machines.flatMap((entry) => {

@@ -19,8 +19,8 @@ export interface CheckInput {
 
 /** Evaluates the preflight checks of the whole rack. Pure. */
 export const checkRack = ({ spec, rack, probes, overrides }: CheckInput): readonly CheckResult[] =>
-  rackChecks.map(({ id, judge }) =>
-    withOverride({ check: id, ...judge({ spec, rack, probes: probes.rack }) }, overrides),
+  rackChecks.map(({ id, evaluate }) =>
+    withOverride({ check: id, ...evaluate({ spec, rack, probes: probes.rack }) }, overrides),
   );
 
 /** Evaluates the preflight checks of one machine. Pure. */
@@ -41,8 +41,8 @@ export function checkMachine(name: string, { spec, rack, probes, overrides, now 
     probes: probes.machines.get(name) ?? {},
     now,
   };
-  return machineChecks.map(({ id, isFinal = false, judge }) =>
-    withOverride({ check: id, machine: name, ...judge(subject) }, isFinal ? [] : overrides),
+  return machineChecks.map(({ id, isFinal = false, evaluate }) =>
+    withOverride({ check: id, machine: name, ...evaluate(subject) }, isFinal ? [] : overrides),
   );
 }
 

@@ -23,12 +23,12 @@ const member = (...hostnames: string[]): EtcdView => ({
 const never: StepHistory = { uncertain: false, confirmed: false };
 const { signal } = new AbortController();
 
-function site(...views: EtcdView[]) {
+function setUp(...views: EtcdView[]) {
   const told: string[] = [];
   const options = {
     controlPlanes,
     after: [],
-    askEtcd: async (entry: MachineSpec) => views[names.indexOf(entry.name)]!,
+    queryEtcd: async (entry: MachineSpec) => views[names.indexOf(entry.name)]!,
     bootstrap: async (entry: MachineSpec) => void told.push(entry.name),
   };
   return { bootstrap: bootstrapEtcd(options), join: joinEtcd(options), told };
@@ -36,7 +36,7 @@ function site(...views: EtcdView[]) {
 
 describe('bootstrapEtcd', () => {
   it('chooses the first control plane when all are waiting, and records the choice', async () => {
-    const { bootstrap, told } = site(waiting, waiting, waiting);
+    const { bootstrap, told } = setUp(waiting, waiting, waiting);
     expect(await bootstrap.check(never, signal)).toMatchObject({
       kind: 'todo',
       memory: { machine: 'cp-1' },
@@ -47,7 +47,7 @@ describe('bootstrapEtcd', () => {
   });
 
   it('keeps the recorded machine, regardless of the current order in the rack file', async () => {
-    const { bootstrap, told } = site(waiting, waiting, waiting);
+    const { bootstrap, told } = setUp(waiting, waiting, waiting);
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-3' } };
     expect(await bootstrap.check(past, signal)).toMatchObject({ kind: 'todo', memory: { machine: 'cp-3' } });
     await applyStep(bootstrap, past);
@@ -59,7 +59,7 @@ describe('bootstrapEtcd', () => {
     ['another', [waiting, waiting, unclear]],
     ['the first, while another is a member', [unclear, member('cp-1', 'cp-2'), waiting]],
   ])('waits while the etcd state is unknown on %s', async (_what, views) => {
-    expect(await site(...views).bootstrap.check(never, signal)).toMatchObject({ kind: 'blocked' });
+    expect(await setUp(...views).bootstrap.check(never, signal)).toMatchObject({ kind: 'blocked' });
   });
 
   it('does not repeat the bootstrap within one boot, which would abort the image pull', async () => {
@@ -69,7 +69,7 @@ describe('bootstrapEtcd', () => {
       says: 'pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z',
     };
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
-    expect(await site(told, waiting, waiting).bootstrap.check(past, signal)).toEqual({
+    expect(await setUp(told, waiting, waiting).bootstrap.check(past, signal)).toEqual({
       kind: 'blocked',
       reason: 'etcd on cp-1 is bootstrapping: pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z',
     });
@@ -77,19 +77,19 @@ describe('bootstrapEtcd', () => {
 
   it('does not bootstrap a second cluster when another client has just bootstrapped one', async () => {
     const told: EtcdView = { kind: 'waiting', isTold: true };
-    expect(await site(waiting, told, waiting).bootstrap.check(never, signal)).toEqual({
+    expect(await setUp(waiting, told, waiting).bootstrap.check(never, signal)).toEqual({
       kind: 'blocked',
       reason: 'another client has bootstrapped etcd on cp-2; cp-1 is waiting to join',
     });
   });
 
   it('is done when the chosen machine is a member', async () => {
-    expect(await site(member('cp-1'), unclear, waiting).bootstrap.check(never, signal)).toEqual({ kind: 'done' });
+    expect(await setUp(member('cp-1'), unclear, waiting).bootstrap.check(never, signal)).toEqual({ kind: 'done' });
   });
 
   it('waits for the recorded machine, and bootstraps no other, when others are already members', async () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
-    expect(await site(waiting, member('cp-1', 'cp-2'), waiting).bootstrap.check(past, signal)).toMatchObject({
+    expect(await setUp(waiting, member('cp-1', 'cp-2'), waiting).bootstrap.check(past, signal)).toMatchObject({
       kind: 'blocked',
       reason: expect.stringContaining('cp-2 is already a member') as string,
     });
@@ -97,7 +97,7 @@ describe('bootstrapEtcd', () => {
 
   it('refuses to bootstrap another machine when the recorded one is no longer a control plane', async () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-9' } };
-    await expect(site(waiting, waiting, waiting).bootstrap.check(past, signal)).rejects.toMatchObject({
+    await expect(setUp(waiting, waiting, waiting).bootstrap.check(past, signal)).rejects.toMatchObject({
       code: 'installer/bootstrap-machine-gone',
       exitCode: 3,
     });
@@ -106,20 +106,20 @@ describe('bootstrapEtcd', () => {
   it('is done for a running cluster, whatever happened to the bootstrap machine', async () => {
     const replaced = { uncertain: false, confirmed: true, memory: { machine: 'cp-9' } };
     const reset = { uncertain: false, confirmed: true, memory: { machine: 'cp-1' } };
-    expect(await site(unclear, member('cp-2', 'cp-3'), waiting).bootstrap.check(replaced, signal)).toEqual({
+    expect(await setUp(unclear, member('cp-2', 'cp-3'), waiting).bootstrap.check(replaced, signal)).toEqual({
       kind: 'done',
     });
-    expect(await site(waiting, member('cp-2', 'cp-3'), waiting).bootstrap.check(reset, signal)).toEqual({
+    expect(await setUp(waiting, member('cp-2', 'cp-3'), waiting).bootstrap.check(reset, signal)).toEqual({
       kind: 'done',
     });
-    expect(await site(unclear, waiting, waiting).bootstrap.check(replaced, signal)).toMatchObject({ kind: 'blocked' });
-    await expect(site(waiting, waiting, waiting).bootstrap.check(replaced, signal)).rejects.toMatchObject({
+    expect(await setUp(unclear, waiting, waiting).bootstrap.check(replaced, signal)).toMatchObject({ kind: 'blocked' });
+    await expect(setUp(waiting, waiting, waiting).bootstrap.check(replaced, signal)).rejects.toMatchObject({
       code: 'installer/bootstrap-machine-gone',
     });
   });
 
   it('refuses to bootstrap when another control plane already has a cluster', async () => {
-    await expect(site(waiting, member('old-2'), waiting).bootstrap.check(never, signal)).rejects.toMatchObject({
+    await expect(setUp(waiting, member('old-2'), waiting).bootstrap.check(never, signal)).rejects.toMatchObject({
       code: 'installer/etcd-elsewhere',
       exitCode: 3,
     });
@@ -138,7 +138,7 @@ describe('joinEtcd', () => {
     ],
     ['an unknown member votes', [member(...names, 'old-1'), member(...names), member(...names)], /old-1/],
   ])('waits while %s', async (_what, views, reason) => {
-    expect(await site(...views).join.check(never, signal)).toMatchObject({
+    expect(await setUp(...views).join.check(never, signal)).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(reason) as string,
     });
@@ -146,6 +146,6 @@ describe('joinEtcd', () => {
 
   it('is done when every control plane lists all of them as voting members', async () => {
     const all = member(...names);
-    expect(await site(all, all, all).join.check(never, signal)).toEqual({ kind: 'done' });
+    expect(await setUp(all, all, all).join.check(never, signal)).toEqual({ kind: 'done' });
   });
 });

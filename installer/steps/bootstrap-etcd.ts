@@ -7,7 +7,7 @@ import { bootstrapMachineGone, etcdElsewhere } from './installer-faults.ts';
 export interface BootstrapEtcd {
   readonly controlPlanes: readonly MachineSpec[];
   readonly after: readonly string[];
-  readonly askEtcd: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdView>;
+  readonly queryEtcd: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdView>;
   readonly bootstrap: (entry: MachineSpec, signal: AbortSignal) => Promise<void>;
 }
 
@@ -17,7 +17,7 @@ export interface BootstrapEtcd {
  * clusters could only arise from two machines. Therefore every control plane must be reachable, and none may be an etcd
  * member, before the first call.
  */
-export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: BootstrapEtcd): Step {
+export function bootstrapEtcd({ controlPlanes, after, queryEtcd, bootstrap }: BootstrapEtcd): Step {
   const [first] = controlPlanes;
   return defineStep<MachineSpec>({
     id: 'bootstrap-etcd',
@@ -28,7 +28,7 @@ export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: Boot
     once: true,
     async check(past, signal) {
       const views = await Promise.all(
-        controlPlanes.map(async (entry) => ({ entry, view: await askEtcd(entry, signal) })),
+        controlPlanes.map(async (entry) => ({ entry, view: await queryEtcd(entry, signal) })),
       );
       const other = views.find(({ view }) => view.kind === 'member');
       // A cluster that has members exists, even if the bootstrap machine has since been replaced.
@@ -68,10 +68,10 @@ export function bootstrapEtcd({ controlPlanes, after, askEtcd, bootstrap }: Boot
   });
 }
 
-const because = (says: string | undefined): string => (says === undefined ? '' : `: ${says}`);
+const because = (message: string | undefined): string => (message === undefined ? '' : `: ${message}`);
 
 /** Waits until all control planes are voting members of the same etcd cluster. */
-export function joinEtcd({ controlPlanes, after, askEtcd }: Omit<BootstrapEtcd, 'bootstrap'>): Step {
+export function joinEtcd({ controlPlanes, after, queryEtcd }: Omit<BootstrapEtcd, 'bootstrap'>): Step {
   return {
     id: 'join-etcd',
     title:
@@ -82,7 +82,7 @@ export function joinEtcd({ controlPlanes, after, askEtcd }: Omit<BootstrapEtcd, 
     timeout: minutes(30),
     async check(_past, signal) {
       for (const entry of controlPlanes) {
-        const view = await askEtcd(entry, signal);
+        const view = await queryEtcd(entry, signal);
         if (view.kind === 'waiting') return blocked(`${entry.name} is waiting to join${because(view.says)}`);
         if (view.kind === 'unclear') return blocked(`${entry.name}: ${view.reason}`);
         const learner = view.members.find((member) => member.isLearner);

@@ -24,7 +24,7 @@ describe('checkEtcd', () => {
   afterEach(() => close());
 
   /** The only control plane of a rack, whose etcd raises these alarms. */
-  async function ask(alarms: readonly AlarmType[]) {
+  async function evaluate(alarms: readonly AlarmType[]) {
     const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, { clock, random: trueRandom });
     const server = await serveTalos({
       authority,
@@ -60,18 +60,18 @@ describe('checkEtcd', () => {
   }
 
   it('is done when the members agree, have a leader and raise no alarm', async () => {
-    expect(await ask([])).toEqual({ kind: 'done' });
+    expect(await evaluate([])).toEqual({ kind: 'done' });
   });
 
   it('waits while a member raises an alarm, and names it', async () => {
-    expect(await ask([AlarmType.NOSPACE])).toEqual({
+    expect(await evaluate([AlarmType.NOSPACE])).toEqual({
       kind: 'blocked',
       reason: 'etcd on cp-1 has an active NOSPACE alarm',
     });
   });
 
   it('does not treat an unknown alarm type as no alarm', async () => {
-    expect(await ask([9 as AlarmType])).toMatchObject({
+    expect(await evaluate([9 as AlarmType])).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(/Invalid response to EtcdAlarmList/) as string,
     });

@@ -26,12 +26,12 @@ const service = (id: string, more: Partial<TalosService> = {}): TalosService => 
   ...more,
 });
 const needed = ['machined', 'apid', 'trustd', 'etcd', 'kubelet'];
-const well: TalosNodeHealth = {
+const healthy: TalosNodeHealth = {
   services: needed.map((id) => service(id)),
   staticPods: [{ name: 'kube-system/kube-apiserver' }],
   diagnostics: [],
 };
-const ask = (
+const evaluate = (
   observation: Partial<TalosObservation>,
   cni: 'none' | 'flannel',
   {
@@ -45,7 +45,7 @@ const ask = (
     { ...entry, ...(role === undefined ? {} : { role }) },
     {
       find: async () => ({ ...running, ...observation }),
-      vitals: async () => ({ ...well, ...vitals }),
+      vitals: async () => ({ ...healthy, ...vitals }),
       spec: { cluster: { cni }, network: { gateway }, talos: { version: talos } } as RackSpec,
       after: [],
     },
@@ -70,7 +70,7 @@ describe('checkMachineHealth', () => {
       /running; waiting for time: not synced$/,
     ],
   ])('waits for a machine that is %s', async (_what, observation, cni, reason) => {
-    expect(await ask(observation, cni)).toMatchObject({
+    expect(await evaluate(observation, cni)).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(reason) as string,
     });
@@ -79,45 +79,45 @@ describe('checkMachineHealth', () => {
   it('reports the progress of the kubelet image pull while waiting for the kubelet', async () => {
     const kubeletPull = 'pulls ghcr.io/siderolabs/kubelet:v1.36.3; last error: no route to host';
     const kubelet = { unmetConditions: ['services: kubelet not running'] };
-    expect(await ask({ stage: 'booting', ...kubelet }, 'none', { vitals: { kubeletPull } })).toEqual({
+    expect(await evaluate({ stage: 'booting', ...kubelet }, 'none', { vitals: { kubeletPull } })).toEqual({
       kind: 'blocked',
       reason: `booting; waiting for services: kubelet not running; kubelet ${kubeletPull}`,
     });
-    expect(await ask({}, 'none', { vitals: { kubeletPull } })).toMatchObject({ reason: `kubelet ${kubeletPull}` });
+    expect(await evaluate({}, 'none', { vitals: { kubeletPull } })).toMatchObject({ reason: `kubelet ${kubeletPull}` });
   });
 
   it('treats a machine as healthy if it lacks only the CNI that Flux will install', async () => {
-    expect(await ask({ isReady: false, unmetConditions: ['nodeReady: node is not ready'] }, 'none')).toEqual({
+    expect(await evaluate({ isReady: false, unmetConditions: ['nodeReady: node is not ready'] }, 'none')).toEqual({
       kind: 'done',
     });
-    expect(await ask({ unmetConditions: ['staticPods: mine/web pending'] }, 'none')).toEqual({ kind: 'done' });
-    expect(await ask({}, 'flannel')).toEqual({ kind: 'done' });
+    expect(await evaluate({ unmetConditions: ['staticPods: mine/web pending'] }, 'none')).toEqual({ kind: 'done' });
+    expect(await evaluate({}, 'flannel')).toEqual({ kind: 'done' });
   });
 
   it('ignores the nodeReady condition, so a cordoned node does not block', async () => {
     const cordoned = { isReady: false, unmetConditions: ['nodeReady: node "cp-1" is unschedulable'] };
-    expect(await ask(cordoned, 'flannel')).toEqual({ kind: 'done' });
+    expect(await evaluate(cordoned, 'flannel')).toEqual({ kind: 'done' });
   });
 
   it.each<[string, Partial<TalosNodeHealth>, RegExp]>([
     [
       'a service is not started',
-      { services: well.services.filter(({ id }) => id !== 'trustd') },
+      { services: healthy.services.filter(({ id }) => id !== 'trustd') },
       /^trustd is not started$/,
     ],
     [
       'a service is waiting',
-      { services: [...well.services.slice(0, 4), service('kubelet', { state: 'Waiting', lastMessage: 'for cri' })] },
+      { services: [...healthy.services.slice(0, 4), service('kubelet', { state: 'Waiting', lastMessage: 'for cri' })] },
       /^kubelet is Waiting: for cri$/,
     ],
     [
       'a service is unhealthy',
-      { services: [...well.services, service('ext-a', { isHealthy: false, lastMessage: 'timeout' })] },
+      { services: [...healthy.services, service('ext-a', { isHealthy: false, lastMessage: 'timeout' })] },
       /^ext-a is not healthy: timeout$/,
     ],
     [
       'a service has failed',
-      { services: [...well.services, service('ext-a', { state: 'Failed' })] },
+      { services: [...healthy.services, service('ext-a', { state: 'Failed' })] },
       /^ext-a is Failed$/,
     ],
     [
@@ -133,29 +133,29 @@ describe('checkMachineHealth', () => {
     ['Talos reports a diagnostic', { diagnostics: ['networks overlap'] }, /^networks overlap$/],
     [
       'there are several problems',
-      { services: [...well.services, service('ext-a', { state: 'Failed' })], diagnostics: ['networks overlap'] },
+      { services: [...healthy.services, service('ext-a', { state: 'Failed' })], diagnostics: ['networks overlap'] },
       /^ext-a is Failed; networks overlap$/,
     ],
   ])('waits with a reason while %s', async (_what, vitals, reason) => {
-    expect(await ask({}, 'flannel', { vitals })).toMatchObject({
+    expect(await evaluate({}, 'flannel', { vitals })).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(reason) as string,
     });
   });
 
   it('does not wait for an extension service that needs config, or for services of another role', async () => {
-    const services = [...well.services, service('ext-tailscale', { state: 'Waiting' })];
-    expect(await ask({}, 'flannel', { vitals: { services } })).toEqual({ kind: 'done' });
+    const services = [...healthy.services, service('ext-tailscale', { state: 'Waiting' })];
+    expect(await evaluate({}, 'flannel', { vitals: { services } })).toEqual({ kind: 'done' });
     const ofWorker = ['machined', 'apid', 'kubelet'].map((id) => service(id));
-    expect(await ask({}, 'flannel', { role: 'worker', vitals: { services: ofWorker, staticPods: [] } })).toEqual({
+    expect(await evaluate({}, 'flannel', { role: 'worker', vitals: { services: ofWorker, staticPods: [] } })).toEqual({
       kind: 'done',
     });
   });
 
   it('does not wait for a static pod that needs the CNI that Flux will install', async () => {
-    const staticPods = [...well.staticPods, { name: 'mine/web', problem: 'is Pending' }];
-    expect(await ask({}, 'none', { vitals: { staticPods } })).toEqual({ kind: 'done' });
-    expect(await ask({}, 'flannel', { vitals: { staticPods } })).toMatchObject({ kind: 'blocked' });
+    const staticPods = [...healthy.staticPods, { name: 'mine/web', problem: 'is Pending' }];
+    expect(await evaluate({}, 'none', { vitals: { staticPods } })).toEqual({ kind: 'done' });
+    expect(await evaluate({}, 'flannel', { vitals: { staticPods } })).toMatchObject({ kind: 'blocked' });
   });
 
   it('reads services and pods only once Talos reports the running stage', async () => {
@@ -171,10 +171,12 @@ describe('checkMachineHealth', () => {
 
   it('waits for network connectivity, unless the rack has no gateway and Talos is too old for probes', async () => {
     const cut = { unmetConditions: ['network: waiting on: connectivity'] };
-    expect(await ask(cut, 'flannel')).toMatchObject({ kind: 'blocked' });
-    expect(await ask(cut, 'flannel', { talos: 'v1.12.4' })).toEqual({ kind: 'done' });
-    expect(await ask(cut, 'flannel', { gateway: '10.0.0.1', talos: 'v1.12.4' })).toMatchObject({ kind: 'blocked' });
+    expect(await evaluate(cut, 'flannel')).toMatchObject({ kind: 'blocked' });
+    expect(await evaluate(cut, 'flannel', { talos: 'v1.12.4' })).toEqual({ kind: 'done' });
+    expect(await evaluate(cut, 'flannel', { gateway: '10.0.0.1', talos: 'v1.12.4' })).toMatchObject({
+      kind: 'blocked',
+    });
     const more = { unmetConditions: ['network: waiting on: address, connectivity'] };
-    expect(await ask(more, 'flannel', { talos: 'v1.12.4' })).toMatchObject({ kind: 'blocked' });
+    expect(await evaluate(more, 'flannel', { talos: 'v1.12.4' })).toMatchObject({ kind: 'blocked' });
   });
 });

@@ -20,12 +20,12 @@ describe('fixKnownIssues', () => {
     const deaf = 'advertisedSubnets:\n      - 10.0.0.0/24\n      - "!10.0.0.10/32"';
     configs.set('node-1', configs.get('node-1')!.replace('subnet: 10.0.0.0/24', deaf));
     const sent: string[] = [];
-    const told: string[] = [];
+    const reported: string[] = [];
     const step = fixKnownIssues({
       spec,
       after: [],
       recordConfig: async (name) => void sent.push(`${name} kept`),
-      tell: (remark) => void told.push(remark),
+      tell: (remark) => void reported.push(remark),
       talos: (entry: MachineSpec, use) =>
         use({
           cosiGet: async () => ({ spec: configs.get(entry.name) }) as never,
@@ -42,7 +42,7 @@ describe('fixKnownIssues', () => {
     });
     await applyStep(step);
     expect(sent).toEqual(['node-1 kept', 'node-1 NO_REBOOT']);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       'node-1: etcd will listen on the VIP only after the next reboot; reboot it when convenient.',
     ]);
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });

@@ -46,7 +46,7 @@ const configured: TalosObservation = {
   systemDisk: 'sda',
 };
 const never: StepHistory = { uncertain: false, confirmed: false };
-const begun: StepHistory = { uncertain: true, confirmed: false, memory: { bootMark: 'boot-1', disk: 'serial S1' } };
+const started: StepHistory = { uncertain: true, confirmed: false, memory: { bootMark: 'boot-1', disk: 'serial S1' } };
 
 function step(
   observation: TalosObservation,
@@ -82,7 +82,7 @@ function step(
   const becomes = (next: Partial<TalosObservation>) => {
     now = { ...observation, ...next };
   };
-  const fallsSilent = () => {
+  const becomeUnreachable = () => {
     now = talosUnreachable({ at: '10.0.0.11:50000', call: 'Version', reason: 'no answer in time' });
   };
   return {
@@ -90,7 +90,7 @@ function step(
     apply: () => apply!(observation, signal),
     configuredAs,
     becomes,
-    fallsSilent,
+    fallsSilent: becomeUnreachable,
   };
 }
 
@@ -140,7 +140,7 @@ describe('installMachine', () => {
       exitCode: 3,
       message: expect.stringContaining('/dev/sdb') as string,
     });
-    expect(await step(leftover).check(begun)).toMatchObject({ kind: 'blocked' });
+    expect(await step(leftover).check(started)).toMatchObject({ kind: 'blocked' });
   });
 
   it.each<[string, Partial<TalosObservation>]>([
@@ -154,14 +154,14 @@ describe('installMachine', () => {
   it('restarts the observation period after the machine was unreachable', async () => {
     const clock = new VirtualClock();
     const { check, becomes } = step(maintenance, { clock });
-    await check(begun);
+    await check(started);
     await clock.sleep(seconds(10));
     becomes({ mode: 'configured', stage: 'installing' });
-    await check(begun);
+    await check(started);
     becomes({});
-    await check(begun);
+    await check(started);
     await clock.sleep(seconds(10));
-    expect(await check(begun)).toMatchObject({ kind: 'blocked' });
+    expect(await check(started)).toMatchObject({ kind: 'blocked' });
   });
 
   it.each([
@@ -174,8 +174,8 @@ describe('installMachine', () => {
   });
 
   it('waits while Talos installs, both in maintenance mode and once configured', async () => {
-    expect(await step({ ...maintenance, stage: 'installing' }).check(begun)).toMatchObject({ kind: 'blocked' });
-    expect(await step({ ...configured, stage: 'installing' }).check(begun)).toMatchObject({ kind: 'blocked' });
+    expect(await step({ ...maintenance, stage: 'installing' }).check(started)).toMatchObject({ kind: 'blocked' });
+    expect(await step({ ...configured, stage: 'installing' }).check(started)).toMatchObject({ kind: 'blocked' });
   });
 
   it('reports the current install task, its start time and its last error', async () => {
@@ -183,7 +183,7 @@ describe('installMachine', () => {
       'user: warning: [2026-12-17T06:49:03.728Z]: [talos] pulling image r/installer:v1: starting...',
       'user: warning: [2026-12-17T06:50:02.255Z]: [talos] retrying error: failed to pull image "r/installer:v1": not found',
     ];
-    expect(await step({ ...configured, stage: 'installing' }, { log }).check(begun)).toEqual({
+    expect(await step({ ...configured, stage: 'installing' }, { log }).check(started)).toEqual({
       kind: 'blocked',
       reason: 'installing Talos v1.13.9: pulling r/installer:v1 since 06:49:03Z; last error: not found',
     });
@@ -192,26 +192,26 @@ describe('installMachine', () => {
   it('distinguishes the reboot after an install from an unreachable machine', async () => {
     const through = step(configured, { log: ['[talos] task install (1/1): install successful'] });
     through.fallsSilent();
-    expect(await through.check(begun)).toMatchObject({
+    expect(await through.check(started)).toMatchObject({
       reason: expect.stringMatching(/^installed; rebooting from disk: /) as string,
     });
     const unheard = step(configured);
     unheard.fallsSilent();
-    expect(await unheard.check(begun)).toMatchObject({
+    expect(await unheard.check(started)).toMatchObject({
       reason: expect.stringMatching(/^config applied; installing or rebooting: /) as string,
     });
     await expect(unheard.check(never)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
 
   it('is not done until the machine has rebooted from its disk', async () => {
-    expect(await step({ ...configured, bootMark: 'boot-1' }).check(begun)).toMatchObject({ kind: 'blocked' });
-    expect(await step({ ...configured, stage: 'rebooting' }).check(begun)).toMatchObject({ kind: 'blocked' });
-    expect(await step({ ...configured, systemDisk: 'none' }).check(begun)).toMatchObject({ kind: 'blocked' });
-    expect(await step(configured).check(begun)).toEqual({ kind: 'done' });
+    expect(await step({ ...configured, bootMark: 'boot-1' }).check(started)).toMatchObject({ kind: 'blocked' });
+    expect(await step({ ...configured, stage: 'rebooting' }).check(started)).toMatchObject({ kind: 'blocked' });
+    expect(await step({ ...configured, systemDisk: 'none' }).check(started)).toMatchObject({ kind: 'blocked' });
+    expect(await step(configured).check(started)).toEqual({ kind: 'done' });
   });
 
   it('treats a return to maintenance mode after a reboot as a failed install', async () => {
-    await expect(step({ ...maintenance, bootMark: 'boot-7' }).check(begun)).rejects.toMatchObject({
+    await expect(step({ ...maintenance, bootMark: 'boot-7' }).check(started)).rejects.toMatchObject({
       code: 'installer/install-failed',
       remedy: expect.stringContaining('--retry install/cp-1') as string,
     });
@@ -219,7 +219,7 @@ describe('installMachine', () => {
 
   it('suggests a wipe when the failed install has left a META partition', async () => {
     const left = { ...maintenance, bootMark: 'boot-7', systemDisk: 'sda', holdsMeta: true as const };
-    await expect(step(left).check(begun)).rejects.toMatchObject({
+    await expect(step(left).check(started)).rejects.toMatchObject({
       code: 'installer/install-failed',
       remedy: expect.stringMatching(/started writing \/dev\/sda.*rackwright wipe cp-1 RACKFILE/) as string,
     });
@@ -229,24 +229,27 @@ describe('installMachine', () => {
     const reason = expect.stringContaining('considers itself installed until it reboots') as string;
     expect(await step({ ...maintenance, holdsMeta: true }).check(never)).toEqual({ kind: 'blocked', reason });
     const { systemDisk: _, ...booting } = { ...configured, bootMark: 'boot-1' };
-    expect(await step(booting).check(begun)).toEqual({ kind: 'blocked', reason });
+    expect(await step(booting).check(started)).toEqual({ kind: 'blocked', reason });
   });
 
   it('reports only that the config was applied right after sending it', async () => {
     const { check, apply } = step(maintenance);
     await check(never);
     await apply();
-    expect(await check(begun)).toEqual({ kind: 'blocked', reason: 'config applied; waiting for the install to start' });
+    expect(await check(started)).toEqual({
+      kind: 'blocked',
+      reason: 'config applied; waiting for the install to start',
+    });
   });
 
   it('concludes that an earlier attempt had no effect only after observing the same boot for a while', async () => {
     const clock = new VirtualClock();
     const { check } = step(maintenance, { clock });
-    expect(await check(begun)).toMatchObject({ kind: 'blocked' });
+    expect(await check(started)).toMatchObject({ kind: 'blocked' });
     await clock.sleep(seconds(14));
-    expect(await check(begun)).toMatchObject({ kind: 'blocked' });
+    expect(await check(started)).toMatchObject({ kind: 'blocked' });
     await clock.sleep(seconds(1));
-    expect(await check(begun)).toMatchObject({ kind: 'todo', untouched: true });
+    expect(await check(started)).toMatchObject({ kind: 'todo', untouched: true });
   });
 
   it.each<[string, TalosObservation['image'], string | undefined]>([
@@ -256,7 +259,7 @@ describe('installMachine', () => {
     ['accepts a machine that reports no schematic', undefined, undefined],
   ])('%s after the install', async (_what, image, words) => {
     const observation = { ...configured, ...(image === undefined ? {} : { image }) };
-    const checked = step(observation, { schematic: 'wanted' }).check(begun);
+    const checked = step(observation, { schematic: 'wanted' }).check(started);
     if (words === undefined) {
       expect(await checked).toEqual({ kind: 'done' });
       return;
@@ -269,11 +272,11 @@ describe('installMachine', () => {
   });
 
   it('refuses a machine that runs from another disk or runs another version', async () => {
-    await expect(step({ ...configured, systemDisk: 'sdb' }).check(begun)).rejects.toMatchObject({
+    await expect(step({ ...configured, systemDisk: 'sdb' }).check(started)).rejects.toMatchObject({
       code: 'installer/wrong-system-disk',
       message: expect.stringContaining('serial S2') as string,
     });
-    await expect(step({ ...configured, version: 'v1.12.1' }).check(begun)).rejects.toMatchObject({
+    await expect(step({ ...configured, version: 'v1.12.1' }).check(started)).rejects.toMatchObject({
       code: 'installer/wrong-version',
       exitCode: 7,
     });

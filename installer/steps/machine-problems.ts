@@ -64,10 +64,10 @@ function serviceProblems(services: readonly TalosService[], role: MachineSpec['r
   return [
     ...missing.map((id) => `${id} is not started`),
     ...services.flatMap(({ id, state, isHealthy, lastMessage }) => {
-      const says = lastMessage === '' ? '' : `: ${lastMessage}`;
+      const message = lastMessage === '' ? '' : `: ${lastMessage}`;
       const isNeeded = required[role].some((one) => one === id);
-      if (state === 'Failed' || (isNeeded && state !== 'Running')) return [`${id} is ${state}${says}`];
-      return state === 'Running' && isHealthy === false ? [`${id} is not healthy${says}`] : [];
+      if (state === 'Failed' || (isNeeded && state !== 'Running')) return [`${id} is ${state}${message}`];
+      return state === 'Running' && isHealthy === false ? [`${id} is not healthy${message}`] : [];
     }),
   ];
 }

@@ -37,10 +37,10 @@ it.each([
   ['active raid1 sdb[1] sda[0]', ' [2/2] [UU]', []],
   ['active raid5 sdc[2] sdb[1](F) sda[0]', ' [3/2] [U_U]', ['is missing a disk']],
   ['inactive sda[0](S)', '', ['is missing a disk']],
-])('reports the array %s%s with problems %j', async (state, disks, troubles) => {
+])('reports the array %s%s with problems %j', async (state, disks, problems) => {
   const node = new RecordedNode();
   node.files = { '/proc/mdstat': `md0 : ${state}\n      130048 blocks super 1.2${disks}\n` };
-  expect((await examineNode(node)).groups).toContainEqual({ what: 'array md0', troubles });
+  expect((await examineNode(node)).groups).toContainEqual({ what: 'array md0', troubles: problems });
 });
 
 it.each([
@@ -62,8 +62,8 @@ describe('parseSmart', () => {
     [{ nvme_smart_health_information_log: { percentage_used: 97 } }, 'has used 97% of its rated endurance'],
     [{ ata_smart_attributes: { table: [{ id: 197, raw: { value: 8 } }] } }, 'has 8 pending sectors'],
     [{ scsi_grown_defect_list: 5 }, 'has 5 grown defects'],
-  ])('hears %j', (change, trouble) => {
-    expect(sick(change).troubles).toEqual([trouble]);
+  ])('hears %j', (change, problem) => {
+    expect(sick(change).troubles).toEqual([problem]);
   });
 
   it('reports an unresponsive disk as a problem', () => {

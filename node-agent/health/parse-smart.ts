@@ -67,7 +67,7 @@ function attribute(wanted: number): (report: Smart) => number {
 export function parseSmart(path: string, output: string): DiskHealth {
   const report = smartReport.parse(output.trim() === '' ? {} : JSON.parse(output));
   const { serial_number: serial, temperature, model_name: model = report.scsi_model_name } = report;
-  const troubles = indicators.flatMap(([indicator, describe]) =>
+  const problems = indicators.flatMap(([indicator, describe]) =>
     indicator(report) > 0 ? [describe(indicator(report))] : [],
   );
   return {
@@ -76,6 +76,6 @@ export function parseSmart(path: string, output: string): DiskHealth {
     ...(model === undefined ? {} : { model }),
     // A disk without a temperature sensor reports 0.
     ...(temperature === undefined || temperature.current === 0 ? {} : { temperatureCelsius: temperature.current }),
-    troubles: model === undefined && serial === undefined ? ['is not responding'] : troubles,
+    troubles: model === undefined && serial === undefined ? ['is not responding'] : problems,
   };
 }

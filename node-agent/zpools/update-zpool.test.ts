@@ -26,7 +26,7 @@ async function arrange(halves: readonly string[], wanted: string, halvesLater = 
   return { ran, ...(await updateZpool({ ...node, run }, pool, names)) };
 }
 
-const underWay = ['a', 'replacing-1', '  b', '  c'];
+const inProgress = ['a', 'replacing-1', '  b', '  c'];
 
 it.each([
   ['adds a pair', ['a', 'b'], 'a b c d', 'add local_z mirror /dev/c /dev/d'],
@@ -42,8 +42,8 @@ it.each([
 });
 
 it('neither repeats nor completes a replacement that is still resilvering', async () => {
-  expect(await arrange(underWay, 'a c')).toMatchObject({ ran: [], obstacles: [], given: [{ serial: 'b' }] });
-  expect(await arrange(underWay.with(2, '  b UNAVAIL'), 'a c')).toMatchObject({ ran: [], degraded: ['3'] });
+  expect(await arrange(inProgress, 'a c')).toMatchObject({ ran: [], obstacles: [], given: [{ serial: 'b' }] });
+  expect(await arrange(inProgress.with(2, '  b UNAVAIL'), 'a c')).toMatchObject({ ran: [], degraded: ['3'] });
 });
 
 it.each<[string, ...Parameters<typeof arrange>]>([
@@ -54,8 +54,8 @@ it.each<[string, ...Parameters<typeof arrange>]>([
   ['cannot add disks', ['a', 'b REMOVED'], 'a b c d'],
   ['the kernel does not list', ['a', 'gone'], 'a c'],
   ['an active spare', ['a', 'spare-1', '  b FAULTED', '  c'], 'a c d'],
-  ['differs from the rack file', underWay, 'a b'],
-  ['does not report', ['a', 'b'], 'a d', underWay],
+  ['differs from the rack file', inProgress, 'a b'],
+  ['does not report', ['a', 'b'], 'a d', inProgress],
 ])('changes nothing and reports "%s"', async (why, ...given) => {
   const { ran, obstacles } = await arrange(...given);
   expect([ran, obstacles.join()]).toEqual([[], expect.stringContaining(why)]);

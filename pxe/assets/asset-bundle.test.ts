@@ -85,21 +85,21 @@ describe('an asset bundle', () => {
 
   it('is rejected and pins nothing when corrupted or truncated', async () => {
     await exportBundle({ path, lock, cache }, ports);
-    const whole = await readFile(path);
+    const intact = await readFile(path);
     const lockPath = join(directory, 'there.lock');
-    const bring = () =>
+    const importAssets = () =>
       importBundle({ path, lock: {}, lockPath, cache: new AssetCache(join(directory, 'there'), ports) }, ports);
-    const changed = Buffer.from(whole);
+    const changed = Buffer.from(intact);
     changed[200_000] = 1;
     for (const bytes of [
       changed,
-      whole.subarray(0, 200_000),
-      whole.subarray(0, 302_000),
+      intact.subarray(0, 200_000),
+      intact.subarray(0, 302_000),
       Buffer.alloc(2048),
       Buffer.alloc(0),
     ]) {
       await writeFile(path, bytes);
-      await expect(bring()).rejects.toMatchObject({ code: 'pxe/bundle-broken' });
+      await expect(importAssets()).rejects.toMatchObject({ code: 'pxe/bundle-broken' });
     }
     expect(await readLock(nodeFiles, lockPath)).toEqual({});
   });

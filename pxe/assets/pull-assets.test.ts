@@ -33,14 +33,14 @@ const talosUki = (change: { version?: string; machine?: number; without?: string
 
 let directory: string;
 let factory: SimFactory;
-let site: AssetConfig;
+let assetConfig: AssetConfig;
 
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), 'rackwright-assets-'));
   factory = await SimFactory.start('127.103.0.1');
   factory.images.set(ukiKey, talosUki());
   factory.images.set(cmdlineKey, new TextEncoder().encode('talos.platform=metal console=tty0\n'));
-  site = {
+  assetConfig = {
     schematic: emptySchematic,
     version,
     architectures: ['amd64'],
@@ -59,30 +59,33 @@ afterEach(async () => {
 describe('pullAssets', () => {
   it('refuses a cache in which another user could replace a verified image', async () => {
     await pull();
-    await chmod(site.cache.directory, 0o777);
+    await chmod(assetConfig.cache.directory, 0o777);
     const refused = { code: 'platform/folder-open', exitCode: 3 };
     await expect(pull()).rejects.toMatchObject(refused);
-    const [state] = await listAssets(site, nodeFiles);
-    await expect(site.cache.verify(ukiKey, state?.locked)).rejects.toMatchObject(refused);
+    const [state] = await listAssets(assetConfig, nodeFiles);
+    await expect(assetConfig.cache.verify(ukiKey, state?.locked)).rejects.toMatchObject(refused);
   });
 
   it('pins on the first pull, downloads nothing on the second and boots without the factory', async () => {
     expect((await pull()).map(({ outcome }) => outcome)).toEqual(['pinned', 'pinned']);
-    const asked = factory.requests.length;
+    const requestCount = factory.requests.length;
     await factory.close();
     expect((await pull()).map(({ outcome }) => outcome)).toEqual(['present', 'present']);
-    expect(factory.requests).toHaveLength(asked);
-    const [state] = await listAssets(site, nodeFiles);
-    const path = await site.cache.require(ukiKey, state?.locked);
+    expect(factory.requests).toHaveLength(requestCount);
+    const [state] = await listAssets(assetConfig, nodeFiles);
+    const path = await assetConfig.cache.require(ukiKey, state?.locked);
     expect(new Uint8Array(await readFile(path))).toEqual(talosUki());
-    expect((await verifyAssets(site, nodeFiles)).map(({ key }) => key)).toEqual([ukiKey, cmdlineKey]);
+    expect((await verifyAssets(assetConfig, nodeFiles)).map(({ key }) => key)).toEqual([ukiKey, cmdlineKey]);
     factory = await SimFactory.start('127.103.0.1');
   });
 
   it('downloads the pinned assets again when the cache is gone', async () => {
     await pull();
-    await rm(site.cache.directory, { recursive: true });
-    await expect(verifyAssets(site, nodeFiles)).rejects.toMatchObject({ code: 'pxe/asset-missing', exitCode: 4 });
+    await rm(assetConfig.cache.directory, { recursive: true });
+    await expect(verifyAssets(assetConfig, nodeFiles)).rejects.toMatchObject({
+      code: 'pxe/asset-missing',
+      exitCode: 4,
+    });
     expect((await pull()).map(({ outcome }) => outcome)).toEqual(['fetched', 'fetched']);
   });
 
@@ -132,11 +135,11 @@ describe('pullAssets', () => {
 
   it('rejects content that differs from the pin and leaves lock file and cache unchanged', async () => {
     await pull();
-    const before = await readFile(site.lockPath, 'utf8');
+    const before = await readFile(assetConfig.lockPath, 'utf8');
     await rm(join(directory, 'cache'), { recursive: true });
     factory.images.set(ukiKey, talosUki({ version: 'v1.13.9 ' }));
     await expect(pull()).rejects.toMatchObject({ code: 'pxe/asset-changed', exitCode: 3 });
-    expect(await readFile(site.lockPath, 'utf8')).toBe(before);
+    expect(await readFile(assetConfig.lockPath, 'utf8')).toBe(before);
     expect(await readdir(join(directory, 'cache', 'sha256'))).toEqual([]);
     expect(await readdir(join(directory, 'cache', 'partial'))).toEqual([]);
   });
@@ -173,7 +176,7 @@ describe('pullAssets', () => {
 
   it('rejects an unsigned UKI when a certificate is pinned', async () => {
     const certificate = '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n';
-    await expect(pull({ ...site, certificate })).rejects.toMatchObject({
+    await expect(pull({ ...assetConfig, certificate })).rejects.toMatchObject({
       code: 'pxe/signature-refused',
       message: expect.stringContaining('it has no signature') as string,
     });
@@ -184,8 +187,8 @@ describe('pullAssets', () => {
     const { sha256 = '' } = (await lock())[ukiKey] ?? {};
     const bad = talosUki();
     bad[bad.length - 1] = 7;
-    await writeFile(site.cache.pathOf(sha256), bad);
-    await expect(verifyAssets(site, nodeFiles)).rejects.toMatchObject({ code: 'pxe/asset-changed' });
+    await writeFile(assetConfig.cache.pathOf(sha256), bad);
+    await expect(verifyAssets(assetConfig, nodeFiles)).rejects.toMatchObject({ code: 'pxe/asset-changed' });
   });
 
   it.each([
@@ -193,7 +196,7 @@ describe('pullAssets', () => {
     ['{"lockVersion":2,"assets":{}}', 'lockVersion'],
     ['{"lockVersion":1,"assets":{"../../etc/passwd":{"sha256":"","sizeBytes":1,"from":""}}}', 'assets'],
   ])('rejects the lock file %s', async (text, why) => {
-    await writeFile(site.lockPath, text);
+    await writeFile(assetConfig.lockPath, text);
     await expect(pull()).rejects.toMatchObject({
       code: 'pxe/lock-broken',
       message: expect.stringContaining(why) as string,
@@ -206,20 +209,22 @@ describe('registerSchematic', () => {
   const signal = new AbortController().signal;
 
   it('registers the schematic under the computed ID', async () => {
-    await registerSchematic({ factory: site.factory, id: emptySchematic, text }, openHttp, signal);
+    await registerSchematic({ factory: assetConfig.factory, id: emptySchematic, text }, openHttp, signal);
     expect(factory.schematics.get(emptySchematic)).toBe(text);
   });
 
   it('rejects a different ID', async () => {
     const id = 'f'.repeat(64);
-    await expect(registerSchematic({ factory: site.factory, id, text }, openHttp, signal)).rejects.toMatchObject({
-      code: 'pxe/schematic-differs',
-      message: expect.stringContaining(emptySchematic) as string,
-    });
+    await expect(registerSchematic({ factory: assetConfig.factory, id, text }, openHttp, signal)).rejects.toMatchObject(
+      {
+        code: 'pxe/schematic-differs',
+        message: expect.stringContaining(emptySchematic) as string,
+      },
+    );
   });
 });
 
-function pull(what: AssetConfig = site) {
+function pull(what: AssetConfig = assetConfig) {
   return pullAssets(what, {
     openHttp,
     files: nodeFiles,
@@ -229,7 +234,7 @@ function pull(what: AssetConfig = site) {
   });
 }
 
-const lock = () => readLock(nodeFiles, site.lockPath);
+const lock = () => readLock(nodeFiles, assetConfig.lockPath);
 const sha256Of = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('hex');
 const digestOf = (bytes: Uint8Array) => ({ sha256: sha256Of(bytes), sizeBytes: bytes.length });
 

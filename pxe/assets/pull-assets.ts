@@ -34,12 +34,15 @@ export interface PulledAsset {
 }
 
 /** Lists the assets that a rack needs, with their pin and cache state. Fault `pxe/lock-broken`. */
-export async function listAssets(site: AssetConfig, files: Pick<Files, 'readText'>): Promise<readonly AssetState[]> {
-  const lock = await readLock(files, site.lockPath);
+export async function listAssets(
+  assetConfig: AssetConfig,
+  files: Pick<Files, 'readText'>,
+): Promise<readonly AssetState[]> {
+  const lock = await readLock(files, assetConfig.lockPath);
   return Promise.all(
-    assetsOf(site).map(async (asset) => {
+    assetsOf(assetConfig).map(async (asset) => {
       const locked = lock[asset.key];
-      return { asset, locked, isCached: locked !== undefined && (await site.cache.has(locked)) };
+      return { asset, locked, isCached: locked !== undefined && (await assetConfig.cache.has(locked)) };
     }),
   );
 }
@@ -50,14 +53,14 @@ export async function listAssets(site: AssetConfig, files: Pick<Files, 'readText
  * `pxe/signature-refused`, `pxe/lock-broken`.
  */
 export async function pullAssets(
-  site: AssetConfig,
+  assetConfig: AssetConfig,
   ports: DownloadPorts & { readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'> },
   onDone: (pulled: PulledAsset) => void = () => undefined,
 ): Promise<readonly PulledAsset[]> {
-  const { cache, factory, lockPath } = site;
+  const { cache, factory, lockPath } = assetConfig;
   await cache.prepare();
   const done: PulledAsset[] = [];
-  for (const { asset, locked, isCached } of await listAssets(site, ports.files)) {
+  for (const { asset, locked, isCached } of await listAssets(assetConfig, ports.files)) {
     const { key } = asset;
     let outcome: PulledAsset['outcome'] = 'present';
     let sizeBytes = locked?.sizeBytes ?? 0;
@@ -71,7 +74,7 @@ export async function pullAssets(
         if (locked !== undefined && locked.sha256 !== found.sha256) {
           throw assetChanged({ asset: key, pinned: locked.sha256, found: found.sha256 });
         }
-        await checkAsset(asset, draft, site, ports.files);
+        await checkAsset(asset, draft, assetConfig, ports.files);
       } catch (thrown) {
         await ports.largeFiles.remove(draft);
         throw thrown;
@@ -93,13 +96,13 @@ export async function pullAssets(
  * fault found; see {@link pullAssets}.
  */
 export async function verifyAssets(
-  site: AssetConfig,
+  assetConfig: AssetConfig,
   files: Pick<Files, 'open' | 'readText'>,
 ): Promise<readonly PulledAsset[]> {
   const verified: PulledAsset[] = [];
-  for (const { asset, locked } of await listAssets(site, files)) {
-    const path = await site.cache.verify(asset.key, locked);
-    await checkAsset(asset, path, site, files);
+  for (const { asset, locked } of await listAssets(assetConfig, files)) {
+    const path = await assetConfig.cache.verify(asset.key, locked);
+    await checkAsset(asset, path, assetConfig, files);
     verified.push({ key: asset.key, outcome: 'present', sizeBytes: locked?.sizeBytes ?? 0 });
   }
   return verified;
@@ -115,18 +118,23 @@ export async function pin(
   await files.writeAtomically(lockPath, renderLock({ ...lock, ...more }), 0o644);
 }
 
-async function checkAsset(asset: Asset, path: string, site: AssetConfig, files: Pick<Files, 'open'>): Promise<void> {
+async function checkAsset(
+  asset: Asset,
+  path: string,
+  assetConfig: AssetConfig,
+  files: Pick<Files, 'open'>,
+): Promise<void> {
   if (asset.kind !== 'uki') return;
   const file = await files.open(path);
   if (file === undefined) throw assetMissing({ asset: asset.key, path });
   try {
     const { image } = await checkUki(file, {
       asset: asset.key,
-      version: site.version,
+      version: assetConfig.version,
       architecture: asset.architecture,
     });
-    if (site.certificate === undefined) return;
-    const why = await findSignatureProblem(file, image, site.certificate);
+    if (assetConfig.certificate === undefined) return;
+    const why = await findSignatureProblem(file, image, assetConfig.certificate);
     if (why !== undefined) throw signatureInvalid({ asset: asset.key, why });
   } finally {
     await file.close();

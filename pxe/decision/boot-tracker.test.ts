@@ -9,10 +9,10 @@ import { httpClient, pxeClient } from './request.fixture.ts';
 
 describe('BootTracker', () => {
   it('records a fact for every request and emits an event only when the decision changes', () => {
-    const { register, events, facts, wish } = registerWith({ kind: 'boot', machine: 'node-1' });
+    const { register, events, facts, wish: setIntent } = registerWith({ kind: 'boot', machine: 'node-1' });
     register.decide(pxeClient);
     register.decide(pxeClient);
-    wish({ kind: 'local-disk', machine: 'node-1' });
+    setIntent({ kind: 'local-disk', machine: 'node-1' });
     register.decide(pxeClient);
     expect(events).toMatchObject([
       { type: 'boot.decided', mac: pxeClient.mac, machine: 'node-1', firmware: 'uefi-pxe', decision: 'uki-tftp' },
@@ -44,11 +44,11 @@ describe('BootTracker', () => {
     const [overTftp] = bootFilesFor(pxeClient);
     const [overHttp] = bootFilesFor(httpClient);
     if (overTftp === undefined || overHttp === undefined) throw new Error('the table lacks x64');
-    const { register, wish } = registerWith({ kind: 'boot', machine: 'node-1' });
+    const { register, wish: setIntent } = registerWith({ kind: 'boot', machine: 'node-1' });
     expect(register.isWanted(overTftp)).toBe(false);
     register.decide(pxeClient);
     expect([register.isWanted(overTftp), register.isWanted(overHttp)]).toEqual([true, false]);
-    wish({ kind: 'local-disk', machine: 'node-1' });
+    setIntent({ kind: 'local-disk', machine: 'node-1' });
     expect(register.isWanted(overTftp)).toBe(false);
   });
 
@@ -65,17 +65,17 @@ describe('BootTracker', () => {
 });
 
 function registerWith(intent: BootIntent) {
-  let wished = intent;
+  let desired = intent;
   const events: Event[] = [];
   const facts: Fact[] = [];
   const register = new BootTracker({
     offers: { ukis: { amd64: '/srv/amd64' }, httpOrigin: 'http://10.0.0.2:8080' },
     emit: (event) => events.push(event),
     observe: (fact) => facts.push(fact),
-    intentOf: () => wished,
+    intentOf: () => desired,
   });
-  const wish = (other: BootIntent) => {
-    wished = other;
+  const setIntent = (other: BootIntent) => {
+    desired = other;
   };
-  return { register, events, facts, wish };
+  return { register, events, facts, wish: setIntent };
 }

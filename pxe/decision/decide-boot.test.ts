@@ -140,8 +140,8 @@ describe('decideBoot', () => {
       [23, undefined, undefined],
     ])('is offered a missing file over the transport of its U-Boot: %i', (type, bootFile, vendorClass) => {
       const client: BootClient = { ...pxeClient, firmware: 'u-boot', architectures: [type] };
-      const told = advertisementOf(toDisk(client, 'not-found'));
-      expect([told?.bootFile, told?.vendorClass]).toEqual([bootFile, vendorClass]);
+      const advertisement = advertisementOf(toDisk(client, 'not-found'));
+      expect([advertisement?.bootFile, advertisement?.vendorClass]).toEqual([bootFile, vendorClass]);
     });
 
     it('gets no offer if iPXE is required but missing', () => {
@@ -193,11 +193,13 @@ describe('decideBoot', () => {
   });
 
   it('admits an unknown machine during discovery, but not one held for another reason', () => {
-    const stranger: BootIntent = { kind: 'hold', reason: 'not in the rack file', isStranger: true };
+    const unknownIntent: BootIntent = { kind: 'hold', reason: 'not in the rack file', isUnknownMachine: true };
     const doubted: BootIntent = { kind: 'hold', reason: 'two entries mean it' };
-    expect(admitUnknownMachines(stranger, true)).toEqual({ kind: 'boot' });
-    expect(admitUnknownMachines(stranger, false)).toBe(stranger);
+    expect(admitUnknownMachines(unknownIntent, true)).toEqual({ kind: 'boot' });
+    expect(admitUnknownMachines(unknownIntent, false)).toBe(unknownIntent);
     expect(admitUnknownMachines(doubted, true)).toBe(doubted);
-    expect(offeredBy(decideBoot(pxeClient, admitUnknownMachines(stranger, true), offers))).toBe('tftp:talos-amd64.efi');
+    expect(offeredBy(decideBoot(pxeClient, admitUnknownMachines(unknownIntent, true), offers))).toBe(
+      'tftp:talos-amd64.efi',
+    );
   });
 });

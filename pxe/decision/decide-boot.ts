@@ -28,8 +28,8 @@ export type BootIntent =
     }
   /** No offer is sent unless `through` is set. */
   | { readonly kind: 'local-disk'; readonly machine: string; readonly through?: DiskBootMethod }
-  /** `isStranger`: held only because it is not in the rack file. */
-  | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string; readonly isStranger?: true };
+  /** `isUnknownMachine`: held only because it is not in the rack file. */
+  | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string; readonly isUnknownMachine?: true };
 
 /** The boot files that are available. */
 export interface AvailableBootFiles {
@@ -190,7 +190,7 @@ export function offeredBy(decision: BootDecision): string | undefined {
 
 /** Lets an unknown machine boot while discovery is open. Machines held for any other reason stay held. */
 export function admitUnknownMachines(intent: BootIntent, isOpen: boolean): BootIntent {
-  return isOpen && intent.kind === 'hold' && intent.isStranger ? { kind: 'boot' } : intent;
+  return isOpen && intent.kind === 'hold' && intent.isUnknownMachine ? { kind: 'boot' } : intent;
 }
 
 const named = (machine: string | undefined) => (machine === undefined ? {} : { machine });

@@ -21,7 +21,7 @@ const machineAt = (address: string) => (address === '10.0.0.11' ? 'node-1' : und
 
 describe('NetbootOnce', () => {
   it('gives an installed machine one network boot, then its disk again', async () => {
-    const { once } = await site();
+    const { once } = await setUp();
     expect(once.intent(installed)).toBe(installed);
     await once.ask('node-1');
     expect(once.intent(installed)).toEqual(boot);
@@ -36,21 +36,21 @@ describe('NetbootOnce', () => {
     ['the kernel without its initrd', served('talos-amd64.linux')],
     ['another machine’s download', served('talos-amd64.efi', { address: '10.0.0.12' })],
   ])('is not consumed by %s', async (_, event) => {
-    const { once } = await site();
+    const { once } = await setUp();
     await once.ask('node-1');
     await once.note(event, machineAt);
     expect(once.intent(installed)).toEqual(boot);
   });
 
   it('is consumed by the initrd, which iPXE downloads last', async () => {
-    const { once } = await site();
+    const { once } = await setUp();
     await once.ask('node-1');
     await once.note(served('talos-amd64.initrd'), machineAt);
-    expect(once.isAsked('node-1')).toBe(false);
+    expect(once.isRequested('node-1')).toBe(false);
   });
 
   it('persists the request and its use across restarts', async () => {
-    const { once, again } = await site();
+    const { once, again } = await setUp();
     await once.ask('node-1');
     expect((await again()).intent(installed)).toEqual(boot);
     await (await again()).note(served('talos-amd64.efi'), machineAt);
@@ -61,14 +61,14 @@ describe('NetbootOnce', () => {
   });
 
   it('does not admit a held machine', async () => {
-    const { once } = await site();
+    const { once } = await setUp();
     await once.ask('node-1');
     const held: BootIntent = { kind: 'hold', machine: 'node-1', reason: 'two entries mean it' };
     expect(once.intent(held)).toBe(held);
   });
 });
 
-async function site() {
+async function setUp() {
   const ports = { files: new MemoryFiles(), clock: new VirtualClock() };
   const again = async () => new NetbootOnce(await Journal.open('/journal', ports));
   return { once: await again(), again };

@@ -20,7 +20,7 @@ export class NetbootOnce {
     this.#journal = journal;
   }
 
-  isAsked(machine: string): boolean {
+  isRequested(machine: string): boolean {
     if (this.#served.has(machine)) return false;
     const last = this.#journal.entries.findLast(
       ({ record }) =>
@@ -32,12 +32,12 @@ export class NetbootOnce {
   /** Requests a network boot and resolves once that is journaled. Idempotent. */
   async ask(machine: string): Promise<void> {
     this.#served.delete(machine);
-    if (!this.isAsked(machine)) await this.#journal.append({ type: 'netboot.asked', machine });
+    if (!this.isRequested(machine)) await this.#journal.append({ type: 'netboot.asked', machine });
   }
 
   /** Overrides an installed machine's usual intent if a network boot is pending. */
   intent(otherwise: BootIntent): BootIntent {
-    if (otherwise.kind !== 'local-disk' || !this.isAsked(otherwise.machine)) return otherwise;
+    if (otherwise.kind !== 'local-disk' || !this.isRequested(otherwise.machine)) return otherwise;
     return { kind: 'boot', machine: otherwise.machine };
   }
 
@@ -45,7 +45,7 @@ export class NetbootOnce {
   async note(event: Event, machineAt: (address: string) => string | undefined): Promise<void> {
     if (event.type !== 'file.served' || !event.complete || !lastFiles.has(event.file)) return;
     const machine = machineAt(event.address);
-    if (machine === undefined || !this.isAsked(machine)) return;
+    if (machine === undefined || !this.isRequested(machine)) return;
     this.#served.add(machine);
     await this.#journal.append({ type: 'netboot.served', machine });
   }

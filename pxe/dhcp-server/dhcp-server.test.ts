@@ -59,15 +59,15 @@ beforeEach(async () => {
   await start();
 });
 
-const ask = async (kind: Parameters<typeof message>[0], client: number, wish?: MessageFields) =>
-  summarizeReply(await server.answer(message(kind, client, wish)));
+const sendRequest = async (kind: Parameters<typeof message>[0], client: number, fields?: MessageFields) =>
+  summarizeReply(await server.answer(message(kind, client, fields)));
 
 /** Sends DISCOVER and REQUEST, like a client that accepts the offer. */
-async function lease(client: number, wish: MessageFields = {}): Promise<string> {
-  const offer = await server.answer(message('discover', client, wish));
+async function lease(client: number, fields: MessageFields = {}): Promise<string> {
+  const offer = await server.answer(message('discover', client, fields));
   if (offer === undefined) throw new Error('no offer');
   const requestedAddress = offer.yiaddr;
-  expect(await ask('request', client, { ...wish, requestedAddress, serverIdentifier: serverAddress })).toBe(
+  expect(await sendRequest('request', client, { ...fields, requestedAddress, serverIdentifier: serverAddress })).toBe(
     `ack ${requestedAddress}`,
   );
   return requestedAddress;
@@ -96,18 +96,18 @@ describe('DISCOVER', () => {
   });
 
   it('gets the requested address if it is free and in the pool', async () => {
-    expect(await ask('discover', 2, { requestedAddress: '10.0.0.17' })).toBe('offer 10.0.0.17');
+    expect(await sendRequest('discover', 2, { requestedAddress: '10.0.0.17' })).toBe('offer 10.0.0.17');
     for (const address of ['10.0.0.101', '10.0.0.15', '10.0.0.99', '10.9.9.9', '10.0.0.17']) {
-      expect(await ask('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
+      expect(await sendRequest('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
     }
   });
 
   it('gets the same address again, both while bound and after a release', async () => {
     const address = await lease(2);
-    expect(await ask('discover', 2)).toBe(`offer ${address}`);
-    await ask('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
+    expect(await sendRequest('discover', 2)).toBe(`offer ${address}`);
+    await sendRequest('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
     now += 10_000_000;
-    expect(await ask('discover', 2)).toBe(`offer ${address}`);
+    expect(await sendRequest('discover', 2)).toBe(`offer ${address}`);
   });
 
   it('skips an address that is in use', async () => {
@@ -115,19 +115,19 @@ describe('DISCOVER', () => {
     const given = [await lease(2), await lease(3), await lease(4)];
     for (const address of inUse) expect(given).not.toContain(address);
     inUse = new Set(['10.0.0.101']);
-    expect(await ask('discover', 1)).not.toBe('offer 10.0.0.101');
+    expect(await sendRequest('discover', 1)).not.toBe('offer 10.0.0.101');
     expect(events).toContainEqual({ type: 'lease.changed', mac: macOf(1), address: '10.0.0.101', state: 'conflict' });
   });
 
   it('does not probe an address again while the client holds it', async () => {
     const address = await lease(2);
-    await ask('discover', 2);
-    await ask('request', 2, { ciaddr: address });
+    await sendRequest('discover', 2);
+    await sendRequest('request', 2, { ciaddr: address });
     expect(probed).toEqual([address]);
   });
 
   it('gets the same offer when repeated during the first search', async () => {
-    const both = await Promise.all([ask('discover', 2), ask('discover', 2)]);
+    const both = await Promise.all([sendRequest('discover', 2), sendRequest('discover', 2)]);
     expect(both[0]).toBe(both[1]);
     expect(probed).toHaveLength(1);
   });
@@ -137,10 +137,10 @@ describe('DISCOVER', () => {
     for (let client = 10; client < 19; client += 1) given.add(await lease(client));
     expect(given.size).toBe(9);
     expect(given).not.toContain('10.0.0.15');
-    expect(await ask('discover', 20)).toBe('silence');
+    expect(await sendRequest('discover', 20)).toBe('silence');
     expect(events.at(-1)).toMatchObject({ type: 'packet.dropped', reason: 'no free address in 10.0.0.0/24' });
     now += 600_001;
-    expect(await ask('discover', 20)).toMatch(/^offer/);
+    expect(await sendRequest('discover', 20)).toMatch(/^offer/);
   });
 
   it('keeps addresses for expected machines regardless of other clients', async () => {
@@ -148,23 +148,23 @@ describe('DISCOVER', () => {
     await start([home], { count: awaited.size, includes: (client) => awaited.has(client) });
     const taken = [await lease(2)];
     for (let client = 10; client < 40; client += 1) {
-      const reply = await ask('discover', client);
+      const reply = await sendRequest('discover', client);
       if (reply !== 'silence') taken.push(reply);
     }
     expect(taken).toHaveLength(8);
-    expect(await ask('discover', 10)).toMatch(/^offer/);
-    expect([await ask('discover', 1), await ask('discover', 3)]).toEqual([
+    expect(await sendRequest('discover', 10)).toMatch(/^offer/);
+    expect([await sendRequest('discover', 1), await sendRequest('discover', 3)]).toEqual([
       'offer 10.0.0.101',
       expect.stringMatching(/^offer 10\.0\.0\.1\d$/) as string,
     ]);
-    expect(await ask('discover', 40)).toBe('silence');
+    expect(await sendRequest('discover', 40)).toBe('silence');
   });
 
   it('holds an offer for one minute', async () => {
-    const [, address] = (await ask('discover', 2)).split(' ');
-    expect(await ask('discover', 3, { requestedAddress: address! })).not.toBe(`offer ${address}`);
+    const [, address] = (await sendRequest('discover', 2)).split(' ');
+    expect(await sendRequest('discover', 3, { requestedAddress: address! })).not.toBe(`offer ${address}`);
     now += 60_001;
-    expect(await ask('discover', 4, { requestedAddress: address! })).toBe(`offer ${address}`);
+    expect(await sendRequest('discover', 4, { requestedAddress: address! })).toBe(`offer ${address}`);
   });
 });
 
@@ -195,47 +195,51 @@ describe('REQUEST', () => {
       server.answer(message('request', 2, { requestedAddress: yiaddr, serverIdentifier: serverAddress })),
     ).rejects.toThrow('the disk is full');
     now += 60_001;
-    expect(await ask('discover', 3, { requestedAddress: yiaddr })).toBe(`offer ${yiaddr}`);
+    expect(await sendRequest('discover', 3, { requestedAddress: yiaddr })).toBe(`offer ${yiaddr}`);
   });
 
   it('for another server withdraws the offer', async () => {
     const { yiaddr } = (await server.answer(message('discover', 2)))!;
-    expect(await ask('request', 2, { requestedAddress: yiaddr, serverIdentifier: '10.0.0.2' })).toBe('silence');
-    expect(await ask('discover', 3, { requestedAddress: yiaddr })).toBe(`offer ${yiaddr}`);
+    expect(await sendRequest('request', 2, { requestedAddress: yiaddr, serverIdentifier: '10.0.0.2' })).toBe('silence');
+    expect(await sendRequest('discover', 3, { requestedAddress: yiaddr })).toBe(`offer ${yiaddr}`);
   });
 
   it('for an address that was not offered gets a NAK', async () => {
-    await ask('discover', 2);
-    expect(await ask('request', 2, { requestedAddress: '10.0.0.99', serverIdentifier: serverAddress })).toBe('nak');
-    expect(await ask('request', 3, { requestedAddress: '10.0.0.12', serverIdentifier: serverAddress })).toBe('nak');
+    await sendRequest('discover', 2);
+    expect(await sendRequest('request', 2, { requestedAddress: '10.0.0.99', serverIdentifier: serverAddress })).toBe(
+      'nak',
+    );
+    expect(await sendRequest('request', 3, { requestedAddress: '10.0.0.12', serverIdentifier: serverAddress })).toBe(
+      'nak',
+    );
   });
 
   it.each(['renewing', 'rebooting'])('extends the lease when the client is %s', async (how) => {
     const address = await lease(2);
     now += 500_000;
-    const wish = how === 'renewing' ? { ciaddr: address } : { requestedAddress: address };
-    expect(await ask('request', 2, wish)).toBe(`ack ${address}`);
+    const fields = how === 'renewing' ? { ciaddr: address } : { requestedAddress: address };
+    expect(await sendRequest('request', 2, fields)).toBe(`ack ${address}`);
     now += 500_000;
-    expect(await ask('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
+    expect(await sendRequest('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
   });
 
   it('for an address in another subnet gets a NAK', async () => {
-    expect(await ask('request', 2, { requestedAddress: '192.168.1.5' })).toBe('nak');
-    expect(await ask('request', 2, { ciaddr: '192.168.1.5' })).toBe('nak');
+    expect(await sendRequest('request', 2, { requestedAddress: '192.168.1.5' })).toBe('nak');
+    expect(await sendRequest('request', 2, { ciaddr: '192.168.1.5' })).toBe('nak');
   });
 
   it('from an unknown client is ignored unless another client holds the address', async () => {
-    expect(await ask('request', 2, { requestedAddress: '10.0.0.12' })).toBe('silence');
-    expect(await ask('request', 2, { ciaddr: '10.0.0.12' })).toBe('silence');
+    expect(await sendRequest('request', 2, { requestedAddress: '10.0.0.12' })).toBe('silence');
+    expect(await sendRequest('request', 2, { ciaddr: '10.0.0.12' })).toBe('silence');
     const address = await lease(3);
-    expect(await ask('request', 2, { requestedAddress: address })).toBe('nak');
-    expect(await ask('request', 2, { ciaddr: address })).toBe('nak');
+    expect(await sendRequest('request', 2, { requestedAddress: address })).toBe('nak');
+    expect(await sendRequest('request', 2, { ciaddr: address })).toBe('nak');
   });
 
   it('for an old address gets a NAK once the rack file reserves another', async () => {
     const address = await lease(2);
     await start([{ ...home, reservations: [{ mac: macOf(2), address: '10.0.0.102' }] }]);
-    expect(await ask('request', 2, { ciaddr: address })).toBe('nak');
+    expect(await sendRequest('request', 2, { ciaddr: address })).toBe('nak');
     expect(await lease(2)).toBe('10.0.0.102');
   });
 });
@@ -243,42 +247,42 @@ describe('REQUEST', () => {
 describe('RELEASE, DECLINE and INFORM', () => {
   it('releases only the client’s own address', async () => {
     const address = await lease(2);
-    await ask('release', 3, { ciaddr: address, serverIdentifier: serverAddress });
-    expect(await ask('discover', 4, { requestedAddress: address })).not.toBe(`offer ${address}`);
-    await ask('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
-    expect(await ask('discover', 5, { requestedAddress: address })).toBe(`offer ${address}`);
+    await sendRequest('release', 3, { ciaddr: address, serverIdentifier: serverAddress });
+    expect(await sendRequest('discover', 4, { requestedAddress: address })).not.toBe(`offer ${address}`);
+    await sendRequest('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
+    expect(await sendRequest('discover', 5, { requestedAddress: address })).toBe(`offer ${address}`);
   });
 
   it('does not offer a declined address for ten minutes', async () => {
     const address = await lease(2);
     inUse.add(address);
-    await ask('decline', 3, { requestedAddress: address, serverIdentifier: serverAddress });
-    expect(await ask('discover', 2)).toBe(`offer ${address}`);
-    await ask('decline', 2, { requestedAddress: address, serverIdentifier: serverAddress });
+    await sendRequest('decline', 3, { requestedAddress: address, serverIdentifier: serverAddress });
+    expect(await sendRequest('discover', 2)).toBe(`offer ${address}`);
+    await sendRequest('decline', 2, { requestedAddress: address, serverIdentifier: serverAddress });
     for (const client of [2, 4]) {
-      expect(await ask('discover', client, { requestedAddress: address })).not.toBe(`offer ${address}`);
+      expect(await sendRequest('discover', client, { requestedAddress: address })).not.toBe(`offer ${address}`);
     }
     inUse.delete(address);
     now += 600_001;
-    expect(await ask('discover', 5, { requestedAddress: address })).toBe(`offer ${address}`);
+    expect(await sendRequest('discover', 5, { requestedAddress: address })).toBe(`offer ${address}`);
   });
 
   it('restores a lease that was released by a forged message and is still in use', async () => {
     const address = await lease(2);
-    await ask('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
+    await sendRequest('release', 2, { ciaddr: address, serverIdentifier: serverAddress });
     inUse.add(address);
-    expect(await ask('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
-    expect(await ask('request', 2, { ciaddr: address })).toBe(`ack ${address}`);
+    expect(await sendRequest('discover', 3, { requestedAddress: address })).not.toBe(`offer ${address}`);
+    expect(await sendRequest('request', 2, { ciaddr: address })).toBe(`ack ${address}`);
   });
 
   it('ignores a DECLINE when no other host uses the address', async () => {
     const addresses = [await lease(1), await lease(2)];
     for (const [index, requestedAddress] of addresses.entries()) {
-      await ask('decline', index + 1, { requestedAddress, serverIdentifier: serverAddress });
+      await sendRequest('decline', index + 1, { requestedAddress, serverIdentifier: serverAddress });
     }
     expect([
-      await ask('request', 1, { ciaddr: addresses[0]! }),
-      await ask('request', 2, { ciaddr: addresses[1]! }),
+      await sendRequest('request', 1, { ciaddr: addresses[0]! }),
+      await sendRequest('request', 2, { ciaddr: addresses[1]! }),
     ]).toEqual(addresses.map((address) => `ack ${address}`));
   });
 
@@ -318,14 +322,14 @@ describe('a relay', () => {
   it('is required for subnet selection', async () => {
     const options = [encodedOption('relayAgentInformation', [[5, bytesOfIpv4('10.7.0.0')]])];
     options.push(encodedOption('subnetSelection', '10.7.0.0'));
-    expect(await ask('discover', 2, { options })).toMatch(/^offer 10\.0\.0\./);
+    expect(await sendRequest('discover', 2, { options })).toMatch(/^offer 10\.0\.0\./);
     const standIn = [encodedOption('relayAgentInformation', [[11, bytesOfIpv4('10.0.0.66')]])];
     const offer = await server.answer(message('discover', 3, { options: standIn }));
     expect(replyOption(offer, 'serverIdentifier')).toBe(serverAddress);
   });
 
   it('gets no reply for a subnet without a pool', async () => {
-    expect(await ask('discover', 2, { giaddr: '10.9.0.1' })).toBe('silence');
+    expect(await sendRequest('discover', 2, { giaddr: '10.9.0.1' })).toBe('silence');
     expect(events.at(-1)).toMatchObject({ type: 'packet.dropped' });
   });
 
@@ -334,13 +338,13 @@ describe('a relay', () => {
     const offer = await server.answer(message('discover', 2, { giaddr: '10.7.0.1', options }));
     expect(replyOption(offer, 'serverIdentifier')).toBe('10.7.0.1');
     const requestedAddress = offer!.yiaddr;
-    const wish = { giaddr: '10.7.0.1', options, requestedAddress, serverIdentifier: '10.7.0.1' };
-    expect(await ask('request', 2, wish)).toBe(`ack ${requestedAddress}`);
+    const fields = { giaddr: '10.7.0.1', options, requestedAddress, serverIdentifier: '10.7.0.1' };
+    expect(await sendRequest('request', 2, fields)).toBe(`ack ${requestedAddress}`);
   });
 
   it('is not needed for a renewal, which the client sends directly', async () => {
     const address = await lease(2, { giaddr: '10.7.0.1' });
-    expect(await ask('request', 2, { ciaddr: address })).toBe(`ack ${address}`);
+    expect(await sendRequest('request', 2, { ciaddr: address })).toBe(`ack ${address}`);
   });
 });
 
@@ -348,8 +352,8 @@ describe('a restart', () => {
   it('keeps every lease', async () => {
     const [mine, other] = [await lease(2), await lease(3)];
     await start();
-    expect(await ask('request', 2, { ciaddr: mine })).toBe(`ack ${mine}`);
-    expect(await ask('discover', 4, { requestedAddress: other })).not.toBe(`offer ${other}`);
+    expect(await sendRequest('request', 2, { ciaddr: mine })).toBe(`ack ${mine}`);
+    expect(await sendRequest('discover', 4, { requestedAddress: other })).not.toBe(`offer ${other}`);
   });
 });
 
@@ -372,14 +376,14 @@ describe('any sequence of messages', () => {
           if (kind === 'wait') now += 200_000;
           if (kind === 'restart') await start();
           if (kind === 'wait' || kind === 'restart') continue;
-          const wish =
+          const fields =
             kind === 'release' || (kind === 'request' && how === 'renew')
               ? { ciaddr: address }
               : {
                   requestedAddress: address,
                   ...(kind === 'discover' || how === 'reboot' ? {} : { serverIdentifier: serverAddress }),
                 };
-          const reply = await server.answer(message(kind, client, wish));
+          const reply = await server.answer(message(kind, client, fields));
           if (kind === 'release' && held.get(address)?.client === client) held.delete(address);
           if (!summarizeReply(reply).startsWith('ack ')) continue;
           const holder = held.get(reply!.yiaddr);

@@ -23,15 +23,15 @@ describe('openConflictProbe', () => {
     };
     const prober = await openConflictProbe('10.0.0.1', { network, files, clock: new VirtualClock() });
     const client = '52:54:00:aa:00:07';
-    const asked = ['10.0.0.5', '10.0.0.6', '10.0.0.7', '10.0.0.8'];
-    expect(await Promise.all(asked.map((address) => prober.probe(address, client)))).toEqual([
+    const addresses = ['10.0.0.5', '10.0.0.6', '10.0.0.7', '10.0.0.8'];
+    expect(await Promise.all(addresses.map((address) => prober.probe(address, client)))).toEqual([
       true,
       false,
       false,
       false,
     ]);
-    expect(network.sent.map(({ to }) => to)).toEqual(asked.map((address) => ({ address, port: 9 })));
-    expect(reads).toBeLessThanOrEqual(asked.length);
+    expect(network.sent.map(({ to }) => to)).toEqual(addresses.map((address) => ({ address, port: 9 })));
+    expect(reads).toBeLessThanOrEqual(addresses.length);
     await prober.close();
     expect(network.openSockets).toEqual([]);
   });

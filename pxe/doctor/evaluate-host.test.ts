@@ -118,10 +118,10 @@ describe('evaluating the host', () => {
   });
 
   it('names only the missing iPXE binary', () => {
-    const judged = evaluateHost({ ...good, loaders: iPXE(['undionly.kpxe'], true) }).find(
+    const evaluated = evaluateHost({ ...good, loaders: iPXE(['undionly.kpxe'], true) }).find(
       ({ id }) => id === 'boot/ipxe',
     );
-    expect(judged?.says).toBe('The rack file requires iPXE, but snponly.efi could not be found');
+    expect(evaluated?.says).toBe('The rack file requires iPXE, but snponly.efi could not be found');
   });
 
   it('gives a remedy for every finding that does not pass', () => {

@@ -92,10 +92,10 @@ function evaluatePort({ protocol, port, service, holder: owner }: HostPort): Fin
   if (isRackwright(owner.program))
     return { id, verdict: 'pass', says: `${protocol} port ${port} is in use by Rackwright (${holder})` };
   if (owner.program === 'systemd') {
-    const says = `${protocol} port ${port} is in use by a systemd socket unit`;
+    const message = `${protocol} port ${port} is in use by a systemd socket unit`;
     const remedy =
       'Run systemctl list-sockets. rackwright-boot-*.socket is expected; stop any other unit on this port.';
-    return { id, verdict: 'warn', says, remedy };
+    return { id, verdict: 'warn', says: message, remedy };
   }
   // A DHCP server on this host can share the port with Rackwright.
   const isShared = service === 'dhcp';
@@ -169,13 +169,13 @@ function evaluateLoaders({ found, architectures, isWanted }: NonNullable<HostFac
   const remedy =
     'Install the Debian package ipxe, or set boot.ipxe in the rack file to a directory with iPXE binaries.';
   if (uefi.length > 0) {
-    const says = `The rack file requires iPXE, but ${[...uefi, ...bios].join(', ')} could not be found`;
-    return { id, verdict: 'fail', says, remedy };
+    const message = `The rack file requires iPXE, but ${[...uefi, ...bios].join(', ')} could not be found`;
+    return { id, verdict: 'fail', says: message, remedy };
   }
   if (bios.length > 0) {
     const others = isWanted ? 'iPXE for UEFI machines is available' : 'UEFI machines do not need it';
-    const says = `${bios.join(', ')} (iPXE) was not found: BIOS machines cannot boot; ${others}`;
-    return { id, verdict: 'warn', says, remedy };
+    const message = `${bios.join(', ')} (iPXE) was not found: BIOS machines cannot boot; ${others}`;
+    return { id, verdict: 'warn', says: message, remedy };
   }
   const list = found.map(({ name, version, path }) => `${name} ${version ?? ''} (${path})`.replace('  ', ' '));
   if (list.length === 0) return { id, verdict: 'pass', says: 'No machine of this rack needs iPXE' };
@@ -199,22 +199,22 @@ function evaluateFactory({ origin, isNeeded, why }: NonNullable<HostFacts['facto
 function evaluateDiskSpace(freeBytes: number | undefined): Finding {
   const id = 'boot/disk-space';
   if (freeBytes === undefined) return { id, verdict: 'unknown', says: 'Cannot determine the free disk space' };
-  const says = `${Math.round(freeBytes / mebibyte)} MiB free for the journal and boot files`;
-  if (freeBytes >= minFreeBytes) return { id, verdict: 'pass', says };
+  const message = `${Math.round(freeBytes / mebibyte)} MiB free for the journal and boot files`;
+  if (freeBytes >= minFreeBytes) return { id, verdict: 'pass', says: message };
   return {
     id,
     verdict: 'fail',
-    says,
+    says: message,
     remedy: 'Free up disk space. An install stops if the journal cannot be written.',
   };
 }
 
 function evaluateClock({ now, isClockSynchronized }: HostFacts): Finding {
   const id = 'boot/clock';
-  const says = `The host clock reads ${now.toISOString().slice(0, 19)}Z`;
+  const message = `The host clock reads ${now.toISOString().slice(0, 19)}Z`;
   const remedy = 'Synchronize the clock with NTP. Machines reject certificates that are not yet valid.';
-  if (now.getTime() < earliestMs) return { id, verdict: 'fail', says: `${says}, which is in the past`, remedy };
-  if (isClockSynchronized === true) return { id, verdict: 'pass', says: `${says} and is synchronized` };
-  if (isClockSynchronized === false) return { id, verdict: 'warn', says: `${says} and is not synchronized`, remedy };
-  return { id, verdict: 'unknown', says: `${says}; cannot determine whether it is synchronized`, remedy };
+  if (now.getTime() < earliestMs) return { id, verdict: 'fail', says: `${message}, which is in the past`, remedy };
+  if (isClockSynchronized === true) return { id, verdict: 'pass', says: `${message} and is synchronized` };
+  if (isClockSynchronized === false) return { id, verdict: 'warn', says: `${message} and is not synchronized`, remedy };
+  return { id, verdict: 'unknown', says: `${message}; cannot determine whether it is synchronized`, remedy };
 }

@@ -51,19 +51,19 @@ describe('evaluating DHCP replies', () => {
 
   it('only warns about option 60 without option 43 when boot.dhcp is firmware', () => {
     const answers = [answerOf(pxe, { vendorClass: 'PXEClient' })];
-    const judged = (dhcp?: 'proxy' | 'firmware') =>
+    const evaluateWith = (dhcp?: 'proxy' | 'firmware') =>
       evaluateReplies(answers, ['10.0.0.2'], dhcp).find(({ id }) => id === 'boot/option-60-alone');
-    const { verdict, says, remedy } = judged('firmware') ?? {};
+    const { verdict, says, remedy } = evaluateWith('firmware') ?? {};
     expect(verdict).toBe('warn');
     expect(says).toMatch(
       /UEFI firmware gets its address from Rackwright.* iPXE may still accept the offer from 10\.0\.0\.1/,
     );
     expect(remedy).not.toContain('set boot.dhcp');
-    expect(judged('proxy')).toMatchObject({
+    expect(evaluateWith('proxy')).toMatchObject({
       verdict: 'fail',
       remedy: expect.stringContaining('set boot.dhcp') as string,
     });
-    expect(judged('proxy')).toEqual(judged());
+    expect(evaluateWith('proxy')).toEqual(evaluateWith());
   });
 
   it('distinguishes a competing boot server from a stale boot file name', () => {

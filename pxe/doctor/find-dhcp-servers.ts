@@ -14,9 +14,9 @@ export interface FoundDhcpServer {
 
 /** Finds the other servers that offer addresses on this address's network. Takes five seconds. */
 export async function findDhcpServers(
-  options: Omit<ProbeDhcpOptions, 'patience'>,
+  options: Omit<ProbeDhcpOptions, 'waitTimeout'>,
 ): Promise<readonly FoundDhcpServer[]> {
-  const answers = await probeDhcpServers({ ...options, patience: offerTimeout });
+  const answers = await probeDhcpServers({ ...options, waitTimeout: offerTimeout });
   const found = answers
     .filter(({ packet }) => packet.yiaddr !== noAddress)
     .map(({ packet, from }) => ({

@@ -19,7 +19,7 @@ export interface ProbeDhcpOptions {
   readonly random: Random;
   /** This host's address on the interface to probe. */
   readonly address: string;
-  readonly patience: Millis;
+  readonly waitTimeout: Millis;
   readonly signal?: AbortSignal;
 }
 
@@ -33,7 +33,7 @@ const broadcastAddress = '255.255.255.255';
  * broadcasts. Faults: `platform/port-taken`, `platform/port-forbidden`.
  */
 export async function probeDhcpServers(options: ProbeDhcpOptions): Promise<ServerReply[]> {
-  const { network, clock, random, address, patience, signal } = options;
+  const { network, clock, random, address, waitTimeout, signal } = options;
   const probes = probeClients.map((asker) => ({
     asker,
     packet: composeDiscover(asker, random.bytes(discoverRandomBytes)),
@@ -52,7 +52,7 @@ export async function probeDhcpServers(options: ProbeDhcpOptions): Promise<Serve
   try {
     const sender = await open(address);
     for (const { packet } of probes) sender.send(encodeDhcp(packet), { address: broadcastAddress, port: serverPort });
-    await clock.sleep(patience, signal);
+    await clock.sleep(waitTimeout, signal);
     await sender.close();
   } finally {
     await receiver.close();

@@ -8,7 +8,7 @@ const nothing = async function* () {
   yield* [];
 };
 const clock = new FakeClock();
-const patience = seconds(5);
+const waitTimeout = seconds(5);
 const answering = (status: number) => async () => ({ status, headers: {}, body: nothing() });
 
 describe('probeFactory', () => {
@@ -18,14 +18,14 @@ describe('probeFactory', () => {
       calls.push(call);
       return answering(200)();
     };
-    expect(await probeFactory('https://factory.lab/', { openHttp, clock, patience })).toBeUndefined();
+    expect(await probeFactory('https://factory.lab/', { openHttp, clock, waitTimeout })).toBeUndefined();
     expect(calls).toMatchObject([{ method: 'GET', url: 'https://factory.lab/versions' }]);
   });
 
   it('describes an error status and a connection failure', async () => {
-    expect(await probeFactory('http://f', { openHttp: answering(503), clock, patience })).toBe('returned HTTP 503');
+    expect(await probeFactory('http://f', { openHttp: answering(503), clock, waitTimeout })).toBe('returned HTTP 503');
     const openHttp = () => Promise.reject(new Error('no route'));
-    expect(await probeFactory('http://f', { openHttp, clock, patience })).toMatch(/^is unreachable \(.*no route/);
+    expect(await probeFactory('http://f', { openHttp, clock, waitTimeout })).toMatch(/^is unreachable \(.*no route/);
   });
 
   it('aborts the request after the timeout', async () => {
@@ -37,9 +37,9 @@ describe('probeFactory', () => {
           reject(new Error('aborted'));
         });
       });
-    const asked = probeFactory('http://f', { openHttp, clock, patience });
+    const pending = probeFactory('http://f', { openHttp, clock, waitTimeout });
     await settle();
-    await clock.advance(patience);
-    expect([await asked, isGivenUp]).toEqual(['timed out', true]);
+    await clock.advance(waitTimeout);
+    expect([await pending, isGivenUp]).toEqual(['timed out', true]);
   });
 });

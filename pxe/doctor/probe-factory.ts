@@ -8,10 +8,10 @@ import type { Millis } from '../../core/values/millis.ts';
  */
 export async function probeFactory(
   factory: string,
-  { openHttp, clock, patience }: { openHttp: OpenHttp; clock: Pick<Clock, 'sleep'>; patience: Millis },
+  { openHttp, clock, waitTimeout }: { openHttp: OpenHttp; clock: Pick<Clock, 'sleep'>; waitTimeout: Millis },
 ): Promise<string | undefined> {
   const controller = new AbortController();
-  const timedOut = clock.sleep(patience, controller.signal).then(() => 'timed out');
+  const timedOut = clock.sleep(waitTimeout, controller.signal).then(() => 'timed out');
   const url = `${factory.replace(/\/+$/, '')}/versions`;
   const answer = openHttp({ method: 'GET', url, isSingleAttempt: true }, controller.signal).then(
     ({ status }) => (status === 200 ? undefined : `returned HTTP ${status}`),

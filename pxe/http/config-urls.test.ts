@@ -22,7 +22,7 @@ beforeEach(() => {
   urls = new ConfigUrls({ clock, random: { bytes: (count) => new Uint8Array(count).fill((made += 1)) } });
 });
 
-const ask = (path: string, remoteAddress = machine, method = 'GET') =>
+const sendRequest = (path: string, remoteAddress = machine, method = 'GET') =>
   urls.answer(
     { method, path, remoteAddress, headers: {} },
     { emit: (event) => events.push(event), addressOf: (one) => (one === mac ? address : undefined) },
@@ -32,27 +32,27 @@ const offer = () => urls.offer({ mac, config, to: machine, validFor: minutes(10)
 describe('ConfigUrls', () => {
   it('serves a config to its machine once', () => {
     const path = offer();
-    const response = ask(path);
+    const response = sendRequest(path);
     expect(response).toMatchObject({
       status: 200,
       headers: { 'Content-Length': String(config.length), 'Cache-Control': 'no-store' },
     });
     expect(new TextDecoder().decode(response?.body as Uint8Array)).toBe(config);
     response?.onFinished?.(config.length);
-    expect(ask(path)?.status).toBe(404);
+    expect(sendRequest(path)?.status).toBe(404);
   });
 
   it('allows a retry after an interrupted download, but no concurrent downloads', () => {
     const path = offer();
-    const first = ask(path);
-    expect(ask(path)?.status).toBe(404);
+    const first = sendRequest(path);
+    expect(sendRequest(path)?.status).toBe(404);
     first?.onFinished?.(3);
-    expect(ask(path)?.status).toBe(200);
+    expect(sendRequest(path)?.status).toBe(200);
   });
 
   it('answers HEAD without consuming the URL', () => {
     const path = offer();
-    expect(ask(path, machine, 'HEAD')).toEqual({
+    expect(sendRequest(path, machine, 'HEAD')).toEqual({
       status: 200,
       headers: {
         'Content-Type': 'application/yaml',
@@ -60,27 +60,27 @@ describe('ConfigUrls', () => {
         'Cache-Control': 'no-store',
       },
     });
-    expect(ask(path)?.status).toBe(200);
+    expect(sendRequest(path)?.status).toBe(200);
   });
 
   it('rejects and reports a request from another address', () => {
-    expect(ask(offer(), '10.0.0.66')).toEqual({ status: 404, headers: { 'Content-Length': '0' } });
+    expect(sendRequest(offer(), '10.0.0.66')).toEqual({ status: 404, headers: { 'Content-Length': '0' } });
     expect(events).toMatchObject([{ type: 'packet.dropped', from: '10.0.0.66' }]);
   });
 
   it('serves only the machine’s current address', () => {
     const path = offer();
     address = undefined;
-    expect(ask(path)?.status).toBe(404);
+    expect(sendRequest(path)?.status).toBe(404);
     address = '10.0.0.10';
-    expect([ask(path)?.status, ask(path, '10.0.0.10')?.status]).toEqual([404, 200]);
+    expect([sendRequest(path)?.status, sendRequest(path, '10.0.0.10')?.status]).toEqual([404, 200]);
   });
 
   it('invalidates a URL on expiry and when a new one is issued', async () => {
     const [early, late] = [offer(), offer()];
-    expect(ask(early)?.status).toBe(404);
+    expect(sendRequest(early)?.status).toBe(404);
     await clock.advance(minutes(10));
-    expect(ask(late)?.status).toBe(404);
+    expect(sendRequest(late)?.status).toBe(404);
   });
 
   it('generates each URL from 24 random bytes', () => {
@@ -90,14 +90,18 @@ describe('ConfigUrls', () => {
   });
 
   it('ignores other paths and returns 404 for guessed URLs', () => {
-    expect([ask('/talos-amd64.efi'), ask('/config'), ask('/config/')?.status]).toEqual([undefined, undefined, 404]);
+    expect([sendRequest('/talos-amd64.efi'), sendRequest('/config'), sendRequest('/config/')?.status]).toEqual([
+      undefined,
+      undefined,
+      404,
+    ]);
   });
 
   it('keeps the config and the URL out of events', () => {
     const path = offer();
-    ask(path, '10.0.0.66');
-    ask(path)?.onFinished?.(config.length);
-    ask(path);
+    sendRequest(path, '10.0.0.66');
+    sendRequest(path)?.onFinished?.(config.length);
+    sendRequest(path);
     const shown = JSON.stringify(events);
     expect(events.length).toBe(3);
     expect(shown).not.toContain('top-secret');

@@ -8,17 +8,17 @@ const content = Uint8Array.from({ length: 1000 }, (_, at) => at);
 
 describe('handleHttp', () => {
   it('returns size and type for HEAD and the content for GET', async () => {
-    const { ask, files } = server();
+    const { ask: sendRequest, files } = server();
     const headers = {
       'Content-Type': 'application/efi',
       'Accept-Ranges': 'bytes',
       ETag: '"one"',
       'Content-Length': '1000',
     };
-    const head = await ask('HEAD', '/talos-amd64.efi');
+    const head = await sendRequest('HEAD', '/talos-amd64.efi');
     expect(head).toEqual({ status: 200, headers });
     expect(files.openCount).toBe(0);
-    const get = await ask('GET', '/talos-amd64.efi');
+    const get = await sendRequest('GET', '/talos-amd64.efi');
     expect(get).toMatchObject({ status: 200, headers });
     expect(await Array.fromAsync(get.body as AsyncIterable<Uint8Array>)).toEqual([content]);
   });
@@ -27,8 +27,8 @@ describe('handleHttp', () => {
     [1000, true],
     [10, false],
   ])('reports a transfer of %i bytes as complete: %s', async (bytes, complete) => {
-    const { ask, files, events } = server();
-    (await ask('GET', '/talos-amd64.efi')).onFinished?.(bytes);
+    const { ask: sendRequest, files, events } = server();
+    (await sendRequest('GET', '/talos-amd64.efi')).onFinished?.(bytes);
     const about = { address: '10.0.0.9', file: 'talos-amd64.efi', protocol: 'http' };
     expect(events).toEqual([
       { type: 'file.started', ...about, bytes: 1000 },
@@ -49,8 +49,8 @@ describe('handleHttp', () => {
     ['bytes=-1', 999, 1000],
     ['bytes=990-5000', 990, 1000],
   ])('serves the range %s with Content-Range', async (range, start, end) => {
-    const { ask, events } = server();
-    const response = await ask('GET', '/talos-amd64.efi', { range });
+    const { ask: sendRequest, events } = server();
+    const response = await sendRequest('GET', '/talos-amd64.efi', { range });
     expect(response).toMatchObject({
       status: 206,
       headers: { 'Content-Length': String(end - start), 'Content-Range': `bytes ${start}-${end - 1}/1000` },
@@ -61,8 +61,8 @@ describe('handleHttp', () => {
   });
 
   it('returns the file size for an unsatisfiable range', async () => {
-    const { ask, files } = server();
-    expect(await ask('GET', '/talos-amd64.efi', { range: 'bytes=1000-' })).toEqual({
+    const { ask: sendRequest, files } = server();
+    expect(await sendRequest('GET', '/talos-amd64.efi', { range: 'bytes=1000-' })).toEqual({
       status: 416,
       headers: { 'Content-Range': 'bytes */1000', 'Content-Length': '0' },
     });
@@ -83,9 +83,9 @@ describe('handleHttp', () => {
   });
 
   it('uses different content types for scripts and executables', async () => {
-    const { ask } = server();
-    expect((await ask('HEAD', '/talos-amd64.ipxe')).headers['Content-Type']).toBe('text/plain; charset=utf-8');
-    expect((await ask('HEAD', '/talos-amd64.linux')).headers['Content-Type']).toBe('application/octet-stream');
+    const { ask: sendRequest } = server();
+    expect((await sendRequest('HEAD', '/talos-amd64.ipxe')).headers['Content-Type']).toBe('text/plain; charset=utf-8');
+    expect((await sendRequest('HEAD', '/talos-amd64.linux')).headers['Content-Type']).toBe('application/octet-stream');
   });
 
   it.each(['/', '', 'talos-amd64.efi', '//talos-amd64.efi', '/talos-amd64.efi?x', '/srv/uki', '/../talos-amd64.efi'])(
@@ -103,15 +103,15 @@ describe('handleHttp', () => {
   });
 
   it('returns 404 when the file has been removed', async () => {
-    const { ask, files } = server();
+    const { ask: sendRequest, files } = server();
     files.contents.clear();
-    expect((await ask('GET', '/talos-amd64.efi')).status).toBe(404);
+    expect((await sendRequest('GET', '/talos-amd64.efi')).status).toBe(404);
   });
 
   it('returns 500 and reports the reason when the file cannot be read', async () => {
-    const { ask, files, events } = server();
+    const { ask: sendRequest, files, events } = server();
     files.open = () => Promise.reject(new Error('Input/output error'));
-    expect((await ask('GET', '/talos-amd64.efi')).status).toBe(500);
+    expect((await sendRequest('GET', '/talos-amd64.efi')).status).toBe(500);
     expect(events).toMatchObject([
       { type: 'packet.dropped', reason: expect.stringContaining('Input/output') as string },
     ]);
@@ -124,10 +124,10 @@ function server() {
   files.revisions.set('/srv/uki', 'one');
   const events: Event[] = [];
   const pathOf = (name: string) => (/^talos-amd64\.[a-z]+$/.test(name) ? '/srv/uki' : undefined);
-  const ask = (method: string, path: string, headers: HttpRequest['headers'] = {}) =>
+  const sendRequest = (method: string, path: string, headers: HttpRequest['headers'] = {}) =>
     handleHttp(
       { method, path, remoteAddress: '10.0.0.9', headers },
       { files, clock: new FakeClock(), emit: (event) => events.push(event), pathOf },
     );
-  return { ask, files, events };
+  return { ask: sendRequest, files, events };
 }

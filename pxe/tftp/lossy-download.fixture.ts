@@ -74,14 +74,14 @@ export async function downloadOverLossyLink(link: LossyDownload): Promise<LossyD
   let silences = 0;
   let said = 0;
   let [heardAt, busyUntil] = [0, 0];
-  const say = (bytes: Uint8Array) => {
+  const sendPacket = (bytes: Uint8Array) => {
     const to = peer;
     travel('ack', oneWay, () => network.deliver(bytes, client, to));
   };
-  let sayAgain = () => say(Buffer.from(`\0\x01uki\0octet\0blksize\0${blockSize}\0windowsize\0${windowSize}\0`));
+  let resend = () => sendPacket(Buffer.from(`\0\x01uki\0octet\0blksize\0${blockSize}\0windowsize\0${windowSize}\0`));
   const acknowledge = (block: number) => {
     inWindow = 0;
-    say(Uint8Array.of(0, 4, block >> 8, block));
+    sendPacket(Uint8Array.of(0, 4, block >> 8, block));
   };
   const hear = (bytes: Uint8Array) => {
     const packet = decodeTftp(bytes);
@@ -89,17 +89,17 @@ export async function downloadOverLossyLink(link: LossyDownload): Promise<LossyD
     if (packet.kind === 'data' && packet.block === next) {
       const block = next++;
       silences = 0;
-      sayAgain = () => acknowledge(block);
+      resend = () => acknowledge(block);
       inWindow += 1;
       if (inWindow === windowSize || block === blocks) acknowledge(block);
     } else if (packet.kind === 'optionAck' || (packet.kind === 'data' && !(link.acksGapOnce && said === next))) {
       if (packet.kind === 'data') said = next;
-      sayAgain = () => acknowledge(next - 1);
+      resend = () => acknowledge(next - 1);
       acknowledge(next - 1);
     }
   };
 
-  sayAgain();
+  resend();
   while (next <= blocks && silences < tries && clock.monotonic() < longest) {
     for (const { from, bytes } of network.sent.splice(0)) {
       busyUntil = Math.max(busyUntil, clock.monotonic() + oneWay) + packetTime(next);
@@ -117,7 +117,7 @@ export async function downloadOverLossyLink(link: LossyDownload): Promise<LossyD
     if (due < heardAt + clientTimer) continue;
     heardAt = due;
     silences += 1;
-    sayAgain();
+    resend();
   }
   const duration = clock.monotonic();
   const closed = service.close();

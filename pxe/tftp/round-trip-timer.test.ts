@@ -22,7 +22,7 @@ describe('RoundTripTimer', () => {
   it('backs off up to eight seconds until a block is acknowledged without a retransmission', () => {
     const timer = after([100]);
     const waits = Array.from({ length: 10 }, () => {
-      timer.onSilence();
+      timer.onTimeout();
       return Math.round(timer.wait);
     });
     expect(waits).toEqual([450, 675, 1013, 1519, 2278, 3417, 5126, 7689, 8000, 8000]);

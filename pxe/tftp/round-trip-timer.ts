@@ -47,7 +47,7 @@ export class RoundTripTimer {
     this.#smoothed += (roundTrip - this.#smoothed) / 8;
   }
 
-  onSilence(): void {
+  onTimeout(): void {
     this.#timeouts += 1;
   }
 }

@@ -40,11 +40,11 @@ function serveOn(more: Partial<TftpServiceOptions> = {}): Promise<TftpService> {
 
 describe('serveTftp', () => {
   it('sends a file from a new port and reports it after the last ACK', async () => {
-    await ask('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
     const tid = network.sent[0]?.from ?? at;
     expect(tid.port).not.toBe(69);
-    say({ kind: 'ack', block: 1 }, client, tid);
-    say({ kind: 'ack', block: 2 }, client, tid);
+    sendPacket({ kind: 'ack', block: 1 }, client, tid);
+    sendPacket({ kind: 'ack', block: 2 }, client, tid);
     await settle();
     expect(answers().map((packet) => packet.kind === 'data' && packet.data.length)).toEqual([512, 188]);
     const about = { address: '10.0.0.9', file: 'talos-amd64.efi', protocol: 'tftp' };
@@ -63,42 +63,42 @@ describe('serveTftp', () => {
   });
 
   it('distinguishes a size probe from a transfer', async () => {
-    await ask('talos-amd64.efi', { tsize: '0' });
-    say({ kind: 'error', code: 8, message: '' }, client, network.sent[0]?.from ?? at);
+    await sendRequest('talos-amd64.efi', { tsize: '0' });
+    sendPacket({ kind: 'error', code: 8, message: '' }, client, network.sent[0]?.from ?? at);
     await settle();
     const probed = { type: 'file.probed', address: '10.0.0.9', file: 'talos-amd64.efi', protocol: 'tftp', bytes: 700 };
     expect([events, network.openSockets]).toEqual([[probed], [at]]);
   });
 
   it('answers a repeated request from the existing transfer', async () => {
-    await ask('talos-amd64.efi');
-    await ask('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
     const [first, second, ...more] = network.sent;
     expect(first).toBeDefined();
     expect([second, more]).toEqual([first, []]);
   });
 
   it('ignores a repeated request once the client has started reading', async () => {
-    await ask('talos-amd64.efi', { windowsize: '4' });
-    say({ kind: 'ack', block: 0 }, client, network.sent[0]?.from ?? at);
+    await sendRequest('talos-amd64.efi', { windowsize: '4' });
+    sendPacket({ kind: 'ack', block: 0 }, client, network.sent[0]?.from ?? at);
     await settle();
     const { length } = network.sent;
-    await ask('talos-amd64.efi', { windowsize: '4' });
+    await sendRequest('talos-amd64.efi', { windowsize: '4' });
     expect(network.sent).toHaveLength(length);
   });
 
   it('replaces the transfer when the same port requests another file', async () => {
-    await ask('talos-amd64.efi');
-    await ask('talos-amd64.efi', { blksize: '1024' });
+    await sendRequest('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi', { blksize: '1024' });
     expect(answers().map((packet) => packet.kind)).toEqual(['data', 'optionAck']);
     expect(network.openSockets).toHaveLength(2);
   });
 
   it('rejects packets from another endpoint and continues the transfer', async () => {
-    await ask('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
     const tid = network.sent[0]?.from ?? at;
-    say({ kind: 'ack', block: 1 }, { ...client, port: 7777 }, tid);
-    say({ kind: 'ack', block: 1 }, client, tid);
+    sendPacket({ kind: 'ack', block: 1 }, { ...client, port: 7777 }, tid);
+    sendPacket({ kind: 'ack', block: 1 }, client, tid);
     expect(network.sent[1]?.to.port).toBe(7777);
     expect(answers().map((packet) => (packet.kind === 'error' ? packet.code : packet.kind))).toEqual([
       'data',
@@ -114,21 +114,21 @@ describe('serveTftp', () => {
     ['path traversal with a backslash', '..\\talos-amd64.efi', 2],
     ['an empty name', '', 2],
   ])('rejects %s immediately', async (_, name, code) => {
-    await ask(name);
+    await sendRequest(name);
     expect(answers()).toMatchObject([{ kind: 'error', code }]);
   });
 
   it.each(['/talos-amd64.efi', '\\talos-amd64.efi', 'talos-amd64.efi\u00ff', 'talos-amd64.efi '])(
     'finds a file that firmware requests as %j',
     async (name) => {
-      await ask(name);
+      await sendRequest(name);
       expect(answers()).toMatchObject([{ kind: 'data', block: 1 }]);
     },
   );
 
   it('rejects writes and netascii mode', async () => {
-    say({ kind: 'write', file: 'talos-amd64.efi', mode: 'octet', options: new Map() }, client, at);
-    say({ kind: 'read', file: 'talos-amd64.efi', mode: 'netascii', options: new Map() }, client, at);
+    sendPacket({ kind: 'write', file: 'talos-amd64.efi', mode: 'octet', options: new Map() }, client, at);
+    sendPacket({ kind: 'read', file: 'talos-amd64.efi', mode: 'netascii', options: new Map() }, client, at);
     await settle();
     expect(answers()).toMatchObject([
       { kind: 'error', code: 2 },
@@ -137,8 +137,8 @@ describe('serveTftp', () => {
   });
 
   it('limits an address to eight transfers and still admits others', async () => {
-    for (let n = 0; n < 10; n += 1) await ask('talos-amd64.efi', {}, { ...client, port: 2000 + n });
-    await ask('talos-amd64.efi', {}, { address: '10.0.0.10', port: 2000 });
+    for (let n = 0; n < 10; n += 1) await sendRequest('talos-amd64.efi', {}, { ...client, port: 2000 + n });
+    await sendRequest('talos-amd64.efi', {}, { address: '10.0.0.10', port: 2000 });
     expect(network.sent.map(({ to }) => `${to.address}:${to.port}`)).toEqual([
       ...Array.from({ length: 8 }, (_, n) => `10.0.0.9:${2000 + n}`),
       '10.0.0.10:2000',
@@ -146,14 +146,14 @@ describe('serveTftp', () => {
   });
 
   it('reports an incomplete transfer', async () => {
-    await ask('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
     for (let second = 0; second < 40; second += 1) await clock.advance(seconds(1));
     expect(events).toMatchObject([{ type: 'file.started' }, { type: 'file.served', bytes: 0, complete: false }]);
   });
 
   it('reports a file that has been removed', async () => {
     files.contents.clear();
-    await ask('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
     expect(answers()).toMatchObject([{ kind: 'error', code: 1 }]);
     expect(network.openSockets).toEqual([at]);
   });
@@ -162,11 +162,11 @@ describe('serveTftp', () => {
     await service.close();
     service = await serveOn({ singlePort: true });
     const other = { address: '10.0.0.10', port: 1833 };
-    await ask('talos-amd64.efi');
-    await ask('talos-amd64.efi', {}, other);
-    say({ kind: 'ack', block: 1 }, client, at);
-    say({ kind: 'ack', block: 2 }, client, at);
-    say({ kind: 'ack', block: 1 }, { ...client, port: 7777 }, at);
+    await sendRequest('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi', {}, other);
+    sendPacket({ kind: 'ack', block: 1 }, client, at);
+    sendPacket({ kind: 'ack', block: 2 }, client, at);
+    sendPacket({ kind: 'ack', block: 1 }, { ...client, port: 7777 }, at);
     await settle();
     expect(network.sent.map(({ from, to }) => `${from.port} ${to.address}:${to.port}`)).toEqual([
       '69 10.0.0.9:1833',
@@ -181,13 +181,13 @@ describe('serveTftp', () => {
   });
 
   it('reports transfer statistics', async () => {
-    await ask('talos-amd64.efi', { blksize: '400', windowsize: '2', tsize: '0' });
+    await sendRequest('talos-amd64.efi', { blksize: '400', windowsize: '2', tsize: '0' });
     const tid = network.sent[0]?.from ?? at;
     await clock.advance(millis(20));
-    say({ kind: 'ack', block: 0 }, client, tid);
+    sendPacket({ kind: 'ack', block: 0 }, client, tid);
     await settle();
     await clock.advance(seconds(1));
-    say({ kind: 'ack', block: 2 }, client, tid);
+    sendPacket({ kind: 'ack', block: 2 }, client, tid);
     await settle();
     expect(events).toMatchObject([
       { type: 'file.started' },
@@ -207,15 +207,15 @@ describe('serveTftp', () => {
   it('limits the block size to the link MTU', async () => {
     await service.close();
     service = await serveOn({ largestBlockBytes: 1368 });
-    await ask('talos-amd64.efi', { blksize: '1468' });
+    await sendRequest('talos-amd64.efi', { blksize: '1468' });
     expect(answers()).toMatchObject([{ kind: 'optionAck', options: new Map([['blksize', '1368']]) }]);
   });
 
   it('ignores clients that are not admitted', async () => {
     await service.close();
     service = await serveOn({ admits: ({ address }) => address !== client.address });
-    await ask('talos-amd64.efi');
-    await ask('talos-amd64.efi', {}, { address: '10.0.0.10', port: 1 });
+    await sendRequest('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi', {}, { address: '10.0.0.10', port: 1 });
     expect(network.sent.map(({ to }) => to.address)).toEqual(['10.0.0.10']);
   });
 
@@ -225,22 +225,22 @@ describe('serveTftp', () => {
   });
 
   it('closes all ports and files on close', async () => {
-    await ask('talos-amd64.efi');
+    await sendRequest('talos-amd64.efi');
     await service.close();
     expect([network.openSockets, files.openCount]).toEqual([[], 0]);
   });
 });
 
-async function ask(
+async function sendRequest(
   file: string,
   options: Readonly<Record<string, string>> = {},
   from: Endpoint = client,
 ): Promise<void> {
-  say({ kind: 'read', file, mode: 'octet', options: new Map(Object.entries(options)) }, from, at);
+  sendPacket({ kind: 'read', file, mode: 'octet', options: new Map(Object.entries(options)) }, from, at);
   await settle();
 }
 
-function say(packet: TftpPacket, from: Endpoint, to: Endpoint): void {
+function sendPacket(packet: TftpPacket, from: Endpoint, to: Endpoint): void {
   network.deliver(encodeTftp(packet), from, to);
 }
 

@@ -180,8 +180,8 @@ async function transfer(
     const sendSegments = (bytes: Uint8Array, segmentBytes: number) => socket.sendSegments(bytes, segmentBytes, client);
     const name = parseFileName(request.file) ?? request.file;
     const about = { address: client.address, file: name, protocol: 'tftp', bytes: file.sizeBytes } as const;
-    const onBegun = () => options.emit({ type: 'file.started', ...about });
-    session.running = new TftpTransfer({ ...options, request, file, send, sendSegments, onBegun });
+    const onStarted = () => options.emit({ type: 'file.started', ...about });
+    session.running = new TftpTransfer({ ...options, request, file, send, sendSegments, onStarted });
     const end = await session.running.run(session.stop.signal);
     if (end.outcome === 'probe') options.emit({ type: 'file.probed', ...about });
     return end;

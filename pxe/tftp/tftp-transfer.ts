@@ -44,7 +44,7 @@ export interface TransferDeps {
   readonly largestBlockBytes?: number | undefined;
   readonly send: (bytes: Uint8Array) => void;
   /** Called when the client starts downloading, as opposed to probing the size. */
-  readonly onBegun?: () => void;
+  readonly onStarted?: () => void;
   /** See `UdpSocket.sendSegments`. */
   readonly sendSegments: (bytes: Uint8Array, segmentBytes: number) => void;
 }
@@ -89,7 +89,7 @@ export class TftpTransfer {
     if (stop.aborted) onStop();
     stop.addEventListener('abort', onStop, { once: true });
     this.#parts.watch.add(this);
-    if (!this.#isNegotiating) this.#parts.onBegun?.();
+    if (!this.#isNegotiating) this.#parts.onStarted?.();
     this.#advance(this.#startedAt);
     try {
       return await this.#result.promise;
@@ -112,16 +112,16 @@ export class TftpTransfer {
 
   onDeadline(): void {
     const now = this.#parts.clock.monotonic();
-    const asked = this.#terms.retransmitAfter;
-    if (now - this.#lastAckAt >= Math.max(idleTimeout, 3 * asked)) {
+    const requestedInterval = this.#terms.retransmitAfter;
+    if (now - this.#lastAckAt >= Math.max(idleTimeout, 3 * requestedInterval)) {
       this.#finish('timed-out', 'the client timed out');
       return;
     }
     if (!this.#hasAck && !this.#isNegotiating && this.#resentBlocks >= maxBlocksBeforeAck - 1) {
-      this.deadline = millis(this.#lastAckAt + Math.max(idleTimeout, 3 * asked));
+      this.deadline = millis(this.#lastAckAt + Math.max(idleTimeout, 3 * requestedInterval));
       return;
     }
-    this.#timer.onSilence();
+    this.#timer.onTimeout();
     this.#sendAgain(now);
   }
 
@@ -147,7 +147,7 @@ export class TftpTransfer {
     this.#hasAck = true;
     if (isFirst) {
       this.#isNegotiating = false;
-      this.#parts.onBegun?.();
+      this.#parts.onStarted?.();
     }
     this.#window = window ?? before;
     if (!isFirst && this.#window.acked === before.acked && this.#window.sent === before.sent) return;

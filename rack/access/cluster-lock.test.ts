@@ -12,7 +12,7 @@ const { signal } = new AbortController();
 const forever = new Promise<void>(() => undefined);
 
 /** Hosts that share only a cluster. */
-function site() {
+function setUp() {
   const clock = new VirtualClock();
   const store = new KubeStore({ clock });
   const client: Partial<KubeClient> = {
@@ -26,7 +26,7 @@ function site() {
 
 describe('cluster lock', () => {
   it('is refused to a second host while the first holds it, and is free afterwards', async () => {
-    const { clock, one, other } = site();
+    const { clock, one, other } = setUp();
     await applyStep(one.step);
     expect(await one.step.check(never, signal)).toEqual({ kind: 'done' });
     expect(await other.step.check(never, signal)).toMatchObject({ kind: 'blocked' });
@@ -44,12 +44,12 @@ describe('cluster lock', () => {
   });
 
   it('is taken over immediately, with a warning, only from an exited process on the same host', async () => {
-    const { clock, claimOf } = site();
+    const { clock, claimOf } = setUp();
     const ended = new Set<string>();
-    const told: string[] = [];
+    const reported: string[] = [];
     const on = (name: string) => ({
       processes: { own: async () => name, hasEnded: async (other: string) => ended.has(other) },
-      tell: (reason: string) => told.push(reason),
+      tell: (reason: string) => reported.push(reason),
     });
     const dead = claimOf('the dead one', clock, on('dead'));
     await applyStep(dead.step);
@@ -57,14 +57,14 @@ describe('cluster lock', () => {
     expect(await next.step.check(never, signal)).toMatchObject({ kind: 'blocked' });
     ended.add('dead');
     await applyStep(next.step);
-    expect(told).toEqual([expect.stringMatching(/^the dead one exited without/)]);
+    expect(reported).toEqual([expect.stringMatching(/^the dead one exited without/)]);
     expect(await dead.gate.check(undefined, signal)).toMatchObject({ kind: 'stop' });
     // Otherwise it renews forever, because the fake clock never waits.
     await Promise.all([dead.release(), next.release()]);
   });
 
   it('goes to exactly one of two concurrent requests', async () => {
-    const { one, other } = site();
+    const { one, other } = setUp();
     await applyStep(one.step);
     await one.release();
     const [first, second] = [await one.step.check(never, signal), await other.step.check(never, signal)];
@@ -75,7 +75,7 @@ describe('cluster lock', () => {
   });
 
   it('is taken over after it expires, and then stops a previous holder that was only suspended', async () => {
-    const { clock, claimOf, other } = site();
+    const { clock, claimOf, other } = setUp();
     const asleep = claimOf('asleep', {
       now: () => clock.now(),
       monotonic: () => clock.monotonic(),

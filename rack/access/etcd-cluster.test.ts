@@ -38,7 +38,7 @@ interface Node {
   /** It has lost quorum, so calls that need quorum fail. */
   readonly isAlone?: boolean;
 }
-const silent = new Fault({
+const unreachable = new Fault({
   code: 'talos/unreachable',
   kind: 'environment',
   exitCode: 1,
@@ -47,7 +47,7 @@ const silent = new Fault({
   remedy: '',
   places: [],
 });
-const asking =
+const clientsFor =
   (nodes: Readonly<Record<string, Node>>): UseEtcdClient =>
   async (entry, use) => {
     const {
@@ -59,7 +59,7 @@ const asking =
       alarm,
       id = idOf(entry.name),
     } = nodes[entry.name] ?? {};
-    if (isSilent) throw silent;
+    if (isSilent) throw unreachable;
     return use({
       etcdMembers: async () =>
         sees.map((name) => ({
@@ -70,7 +70,7 @@ const asking =
         })) as never,
       etcdStatus: async () => ({ memberId: id, ...(leader === 0n ? {} : { leader }), errors }) as never,
       etcdAlarms: async () => {
-        if (isAlone) throw silent;
+        if (isAlone) throw unreachable;
         return (alarm === undefined ? [] : [{ memberId: 1n, alarm }]) as never;
       },
     });
@@ -78,7 +78,7 @@ const asking =
 
 describe('queryEtcdCluster', () => {
   it('reports no problems when all members respond, agree, vote and have a leader', async () => {
-    const cluster = await queryEtcdCluster(entries(names), asking({}), signal);
+    const cluster = await queryEtcdCluster(entries(names), clientsFor({}), signal);
     expect(cluster.problems).toEqual([]);
     expect(cluster.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
       names.map((name) => [name, true]),
@@ -102,7 +102,7 @@ describe('queryEtcdCluster', () => {
       /old-9 is not a control plane/,
     ],
   ])('reports the problem when %s', async (_what, nodes, problem) => {
-    const { problems } = await queryEtcdCluster(entries(names), asking(nodes), signal);
+    const { problems } = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
     expect(problems.join('; ')).toMatch(problem);
   });
 
@@ -110,7 +110,7 @@ describe('queryEtcdCluster', () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2'] }]));
     const { problems } = await queryEtcdCluster(
       entries(names),
-      asking({ ...nodes, 'cp-3': { isSilent: true } }),
+      clientsFor({ ...nodes, 'cp-3': { isSilent: true } }),
       signal,
     );
     expect(problems).toEqual([]);
@@ -119,7 +119,7 @@ describe('queryEtcdCluster', () => {
   it('distinguishes a live member from a dead one with the same name by id', async () => {
     const sees = ['cp-1!', ...names];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
-    const { members, problems } = await queryEtcdCluster(entries(names), asking(nodes), signal);
+    const { members, problems } = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
     expect(members.map(({ id, isHealthy }) => [id, isHealthy])).toEqual([
       [101n, false],
       [1n, true],
@@ -132,24 +132,24 @@ describe('queryEtcdCluster', () => {
   it('treats membership as uncertain when etcd names differ from machine names', async () => {
     const sees = ['talos-1', 'talos-2', 'talos-3'];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
-    const { doubts } = await queryEtcdCluster(entries(names), asking(nodes), signal);
+    const { doubts } = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
     expect(doubts[0]).toBe('cp-1 is named talos-1 in etcd, which is not a control plane in the rack file');
   });
 
   it('also queries a control plane that has joined since, and recognises it', async () => {
     const some = entries(['cp-1', 'cp-2']);
-    const well = await queryEtcdCluster(some, asking({}), signal, entries(names));
-    expect(well.problems).toEqual([]);
-    expect(well.members.every(({ isHealthy }) => isHealthy)).toBe(true);
-    const ill = await queryEtcdCluster(some, asking({ 'cp-3': { isSilent: true } }), signal, entries(names));
-    expect(ill.problems).toEqual(['10.0.0.9 did not answer']);
+    const healthy = await queryEtcdCluster(some, clientsFor({}), signal, entries(names));
+    expect(healthy.problems).toEqual([]);
+    expect(healthy.members.every(({ isHealthy }) => isHealthy)).toBe(true);
+    const unhealthy = await queryEtcdCluster(some, clientsFor({ 'cp-3': { isSilent: true } }), signal, entries(names));
+    expect(unhealthy.problems).toEqual(['10.0.0.9 did not answer']);
   });
 
   it('identifies an unstarted, unnamed member by its address', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2', '+3?'] }]));
     const { members, doubts } = await queryEtcdCluster(
       entries(names),
-      asking({ ...nodes, 'cp-3': { isSilent: true } }),
+      clientsFor({ ...nodes, 'cp-3': { isSilent: true } }),
       signal,
     );
     expect(members[2]).toMatchObject({ hostname: 'cp-3', isHealthy: false });
@@ -158,14 +158,14 @@ describe('queryEtcdCluster', () => {
 
   it('reports an unknown learner as unnamed and blocks removals', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: [...names, '+9?'] }]));
-    const found = await queryEtcdCluster(entries(names), asking(nodes), signal);
+    const found = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
     expect(found.problems).toContain('an unnamed member is still a learner');
     expect(removalBlocker(found, 3n)).toBe('an unnamed member is not a control plane in the rack file');
   });
 
   it('takes the member list from a member without quorum and marks it unhealthy', async () => {
     const others = { 'cp-2': { isSilent: true }, 'cp-3': { isSilent: true } };
-    const found = await queryEtcdCluster(entries(names), asking({ 'cp-1': { isAlone: true }, ...others }), signal);
+    const found = await queryEtcdCluster(entries(names), clientsFor({ 'cp-1': { isAlone: true }, ...others }), signal);
     expect(found.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
       names.map((name) => [name, false]),
     );
@@ -185,7 +185,7 @@ describe('queryEtcdCluster', () => {
 
   it('has no members when no control plane responds', async () => {
     const all = Object.fromEntries(names.map((name) => [name, { isSilent: true }]));
-    expect(await queryEtcdCluster(entries(names), asking(all), signal)).toMatchObject({ members: [] });
+    expect(await queryEtcdCluster(entries(names), clientsFor(all), signal)).toMatchObject({ members: [] });
   });
 });
 

@@ -41,9 +41,9 @@ export async function queryEtcdCluster(
 ): Promise<EtcdCluster> {
   const views = await queryMembers(controlPlanes, talos, signal);
   const listed = views.flatMap(({ members = [] }) => members);
-  const asked = new Set(controlPlanes.map(({ name }) => name));
+  const queried = new Set(controlPlanes.map(({ name }) => name));
   const others = known.filter(
-    (entry) => !asked.has(entry.name) && listed.some((member) => matchesMachine(member, entry)),
+    (entry) => !queried.has(entry.name) && listed.some((member) => matchesMachine(member, entry)),
   );
   return describe([...views, ...(await queryMembers(others, talos, signal))], known);
 }

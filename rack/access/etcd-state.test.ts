@@ -87,8 +87,8 @@ describe('readEtcdState', () => {
   });
 
   it('does not treat an unreachable machine as having no data', async () => {
-    const silent = machine('Preparing', fault('talos/unreachable', 'environment'));
-    await expect(readEtcdState(silent, signal)).rejects.toMatchObject({ code: 'talos/unreachable' });
+    const unreachable = machine('Preparing', fault('talos/unreachable', 'environment'));
+    await expect(readEtcdState(unreachable, signal)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
 });
 
@@ -104,7 +104,7 @@ describe('readEtcdMembership', () => {
       },
       signal,
     );
-  const silent = fault('talos/unreachable', 'environment');
+  const unreachable = fault('talos/unreachable', 'environment');
 
   it('gets the membership from the machine itself, including from a worker', async () => {
     expect(await own(7n)).toEqual({ kind: 'member', id: 7n });
@@ -112,9 +112,9 @@ describe('readEtcdMembership', () => {
   });
 
   it('treats an unreachable etcd as a possible member unless it has no data', async () => {
-    expect(await own(silent, ['.', 'member'])).toEqual({ kind: 'unclear', reason: 'talos/unreachable' });
-    expect(await own(silent, fault('talos/forbidden', 'operator'))).toMatchObject({ kind: 'unclear' });
-    expect(await own(silent)).toEqual({ kind: 'none' });
-    await expect(own(silent, silent)).rejects.toMatchObject({ code: 'talos/unreachable' });
+    expect(await own(unreachable, ['.', 'member'])).toEqual({ kind: 'unclear', reason: 'talos/unreachable' });
+    expect(await own(unreachable, fault('talos/forbidden', 'operator'))).toMatchObject({ kind: 'unclear' });
+    expect(await own(unreachable)).toEqual({ kind: 'none' });
+    await expect(own(unreachable, unreachable)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
 });

@@ -31,23 +31,23 @@ export class ReadCache {
     this.#clock = clock;
   }
 
-  /** Runs `look` with caching enabled. It must not change anything. */
-  async during<T>(look: () => Promise<T>): Promise<T> {
+  /** Runs `inspect` with caching enabled. It must not change anything. */
+  async during<T>(inspect: () => Promise<T>): Promise<T> {
     this.#answers = new Map();
     this.#visited.clear();
     try {
-      return await look();
+      return await inspect();
     } finally {
       this.#answers = undefined;
     }
   }
 
   /** Wraps a machine reader with the cache. */
-  machines(look: InspectAddress): InspectAddress {
+  machines(inspect: InspectAddress): InspectAddress {
     const last = new Map<string, { readonly at: Millis; readonly seen: TalosObservation }>();
     const read: InspectAddress = async (address, signal) => {
       last.delete(address);
-      const seen = await look(address, signal);
+      const seen = await inspect(address, signal);
       if (seen.mode === 'configured') last.set(address, { at: this.#clock.monotonic(), seen });
       return seen;
     };
@@ -124,17 +124,17 @@ export class ReadCache {
         const key = JSON.stringify(['get', apiVersion, kind, metadata.name, metadata.namespace]);
         return client.apply(object, signal).finally(() => this.#answers?.delete(key));
       },
-      askService: (service, signal) =>
+      getFromService: (service, signal) =>
         this.#share([service, Math.floor(this.#clock.monotonic() / serviceTtl)], () =>
-          client.askService(service, signal),
+          client.getFromService(service, signal),
         ),
     };
   }
 
-  #share<T>(question: readonly unknown[], ask: () => Promise<T>): Promise<T> {
-    if (this.#answers === undefined) return ask();
+  #share<T>(question: readonly unknown[], load: () => Promise<T>): Promise<T> {
+    if (this.#answers === undefined) return load();
     const key = JSON.stringify(question);
-    const answer = this.#answers.get(key) ?? ask();
+    const answer = this.#answers.get(key) ?? load();
     this.#answers.set(key, answer);
     return answer as Promise<T>;
   }

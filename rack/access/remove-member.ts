@@ -27,12 +27,12 @@ export async function removeMember(
   { by, talos, signal }: { by: readonly MachineSpec[]; talos: ClusterAccess['talos']; signal: AbortSignal },
 ): Promise<void> {
   const faults: Fault[] = [];
-  const ask = (one: MachineSpec) =>
+  const query = (one: MachineSpec) =>
     talos(one, (client) => client.etcdRemoveMember(id, { signal })).catch((thrown: unknown) => {
       faults.push(faultFrom(thrown));
       throw thrown;
     });
-  await queryAny(by, ask).catch((thrown: unknown) => {
+  await queryAny(by, query).catch((thrown: unknown) => {
     if (faults.length === 0 || signal.aborted || !faults.every(isEtcdUnreachable)) throw thrown;
     throw etcdUnreachable({ asked: by.map(({ name }) => name).join(', ') }, { cause: thrown });
   });

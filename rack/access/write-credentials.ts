@@ -97,7 +97,7 @@ export async function mergeIntoKubeconfig(
 /** Imports the talosctl `secrets.yaml` of an existing cluster and stores it encrypted. */
 export async function importSecrets({ secrets, text }: { secrets: ClusterSecrets; text: string }): Promise<void> {
   if ((await secrets.read()) !== undefined) throw secretsExist({ path: secrets.path });
-  await secrets.seal(parseSecretsFile(text));
+  await secrets.encryptAndSave(parseSecretsFile(text));
 }
 
 /** Writes the secrets unencrypted to a new file, in the format of `talosctl gen secrets`. */

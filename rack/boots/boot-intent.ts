@@ -26,7 +26,7 @@ export function bootIntent(
     return {
       kind: 'hold',
       reason: reason ?? 'it is not in the rack file',
-      ...(isUnknownMachine ? { isStranger: true } : {}),
+      ...(isUnknownMachine ? { isUnknownMachine: true } : {}),
     };
   }
   return { kind: isInstalled(entry.name) ? 'local-disk' : 'boot', machine: entry.name };

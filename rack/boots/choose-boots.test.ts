@@ -15,7 +15,7 @@ const spec = exampleSpec();
 const [entry] = spec.machines;
 const mac = '52:54:00:00:00:01' as MacAddress;
 const other = '52:54:00:00:00:02' as MacAddress;
-const stranger = '02:00:00:00:00:99' as MacAddress;
+const unknownMac = '02:00:00:00:00:99' as MacAddress;
 
 async function boots(
   memory: Record<string, string> | undefined,
@@ -86,10 +86,10 @@ describe('the boot intent of a machine', () => {
   });
 
   it('is hold for an unknown machine except during discovery', async () => {
-    expect((await boots(undefined)).choose.intent(stranger, undefined).kind).toBe('hold');
+    expect((await boots(undefined)).choose.intent(unknownMac, undefined).kind).toBe('hold');
     const { choose, clock } = await boots(undefined, minutes(10));
-    expect(choose.intent(stranger, undefined)).toEqual({ kind: 'boot' });
+    expect(choose.intent(unknownMac, undefined)).toEqual({ kind: 'boot' });
     await clock.sleep(minutes(11));
-    expect(choose.intent(stranger, undefined).kind).toBe('hold');
+    expect(choose.intent(unknownMac, undefined).kind).toBe('hold');
   });
 });

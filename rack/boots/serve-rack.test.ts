@@ -19,7 +19,7 @@ const unconfiguredClient = { address: '0.0.0.0', port: 68 };
 const config = 'apiVersion: v1alpha1\nkind: KmsgLogConfig\nname: lab\nurl: udp://10.0.0.2:5514\n';
 /** node-1 of the example, and a machine that is not in the rack file. */
 const known = Uint8Array.of(0x52, 0x54, 0, 0, 0, 1);
-const stranger = Uint8Array.of(2, 0, 0, 0, 0, 9);
+const unknownMac = Uint8Array.of(2, 0, 0, 0, 0, 9);
 
 let network: FakeNetwork;
 let files: MemoryFiles;
@@ -84,7 +84,7 @@ async function script(chaddr: Uint8Array): Promise<string> {
 describe('the rack file’s boot settings', () => {
   it('use a machine’s own boot method, or else the rack’s', async () => {
     await serve({ through: 'uefi-http' }, { boot: { through: 'ipxe' } });
-    expect([await offered(known), await offered(stranger)]).toEqual(['snponly.efi', undefined]);
+    expect([await offered(known), await offered(unknownMac)]).toEqual(['snponly.efi', undefined]);
   });
 
   it('serve a maintenance config URL to a listed machine', async () => {
@@ -97,7 +97,7 @@ describe('the rack file’s boot settings', () => {
 
   it('serve no config to an admitted unknown machine', async () => {
     await serve({ maintenanceConfig: [{ inline: config }] });
-    expect(await offered(stranger, 'iPXE')).toContain('talos-amd64.ipxe');
-    expect(await script(stranger)).not.toContain('talos.config');
+    expect(await offered(unknownMac, 'iPXE')).toContain('talos-amd64.ipxe');
+    expect(await script(unknownMac)).not.toContain('talos.config');
   });
 });

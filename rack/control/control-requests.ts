@@ -27,13 +27,13 @@ const pathIn = (stateDirectory: string): string => `${stateDirectory}/orders.jso
  */
 export async function issueControlRequest(
   stateDirectory: string,
-  order: ControlRequest,
+  request: ControlRequest,
   { files, clock }: { readonly files: Pick<Files, 'appendDurably'>; readonly clock: Pick<Clock, 'now'> },
 ): Promise<void> {
   // The leading newline terminates any partial line left by a crash.
   await files.appendDurably(
     pathIn(stateDirectory),
-    `\n${JSON.stringify({ at: clock.now().toISOString(), ...order })}\n`,
+    `\n${JSON.stringify({ at: clock.now().toISOString(), ...request })}\n`,
   );
 }
 
@@ -52,10 +52,10 @@ export async function readControlRequests(
   });
 }
 
-export function controlStateOf(orders: readonly IssuedControlRequest[]): ControlState {
+export function controlStateOf(requests: readonly IssuedControlRequest[]): ControlState {
   let paused: string | undefined;
   const locked = new Map<string, string>();
-  for (const one of orders) {
+  for (const one of requests) {
     if (one.order === 'pause') paused = one.reason ?? 'no reason given';
     // An `abort` does not lift the pause, or the run could start something before it exits.
     if (one.order === 'resume') paused = undefined;

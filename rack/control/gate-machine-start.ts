@@ -6,16 +6,16 @@ export const disruptsMachine = ({ machine, isHarmless }: Step): boolean => machi
 
 /**
  * Adds gates that are evaluated before work on a machine starts, and before steps that change no machine. A machine in
- * progress is finished without them, because stopping halfway would leave it drained or out of etcd. `begun` lists the
+ * progress is finished without them, because stopping halfway would leave it drained or out of etcd. `started` lists the
  * machines started in this run.
  */
 export function gateMachineStart(
   plan: Plan,
   gatesOf: (step: Step) => readonly Gate[],
 ): { readonly steps: Plan; readonly begun: ReadonlySet<string> } {
-  const begun = new Set<string>();
+  const started = new Set<string>();
   const begin = (step: Step) => {
-    if (step.machine !== undefined && disruptsMachine(step)) begun.add(step.machine);
+    if (step.machine !== undefined && disruptsMachine(step)) started.add(step.machine);
   };
   const steps = plan.map((step): Step => {
     const { apply, machine } = step;
@@ -23,8 +23,8 @@ export function gateMachineStart(
     const gates = gatesOf(step).map(
       (gate): Gate => ({
         ...gate,
-        check: async (...asked) =>
-          machine !== undefined && begun.has(machine) ? { kind: 'pass' } : gate.check(...asked),
+        check: async (...args) =>
+          machine !== undefined && started.has(machine) ? { kind: 'pass' } : gate.check(...args),
       }),
     );
     return {
@@ -41,5 +41,5 @@ export function gateMachineStart(
       },
     };
   });
-  return { steps, begun };
+  return { steps, begun: started };
 }

@@ -12,22 +12,22 @@ import { watchControlRequests } from './watch-control-requests.ts';
 
 /** A run that drains and changes two machines in sequence and records its effects. Each effect calls `during`. */
 async function desk(
-  during: (step: string, order: (one: ControlRequest) => Promise<void>) => Promise<void> = async () => {},
+  during: (step: string, issue: (one: ControlRequest) => Promise<void>) => Promise<void> = async () => {},
 ) {
   const clock = new VirtualClock();
   const files = new MemoryFiles();
   const journal = await Journal.open('/rack/journal.jsonl', { files, clock });
   const [leaving, stop] = [new AbortController(), new AbortController()];
   const did: string[] = [];
-  const told: Event[] = [];
-  const emit = (event: Event) => void told.push(event);
-  const order = (one: ControlRequest) => issueControlRequest('/rack', one, { files, clock });
+  const events: Event[] = [];
+  const emit = (event: Event) => void events.push(event);
+  const issue = (one: ControlRequest) => issueControlRequest('/rack', one, { files, clock });
   const step = (id: string, after: string[], more: Partial<Step> = {}): Step => ({
     ...{ id, title: id, machine: id.split('/')[1]!, after, timeout: minutes(1) },
     check: async () => (did.includes(id) ? done : todo('to do')),
     async apply() {
       did.push(id);
-      await during(id, order);
+      await during(id, issue);
     },
     ...more,
   });
@@ -40,51 +40,57 @@ async function desk(
     step('boot/b', ['drain/b']),
   ];
   const run = async () => {
-    const orders = await watchControlRequests({
+    const requests = await watchControlRequests({
       ...{ stateDirectory: '/rack', files, clock, journal, emit },
       leave: () => leaving.abort(),
     });
     const signals = { pause: leaving.signal, stop: stop.signal };
     const result = await runPlan({
-      ...{ plan: withPauseAndLockGate(plan, orders), journal, clock, emit, pollEvery: seconds(2), ...signals },
+      ...{ plan: withPauseAndLockGate(plan, requests), journal, clock, emit, pollEvery: seconds(2), ...signals },
     });
-    await orders.close();
+    await requests.close();
     return result;
   };
-  return { run, order, did, told, clock, journal };
+  return { run, order: issue, did, told: events, clock, journal };
 }
 
 describe('control requests from another terminal', () => {
   it('pause a run between two machines indefinitely, then resume it', async () => {
-    const { run, order, did, clock, told } = await desk(async (step, give) => {
+    const {
+      run,
+      order: issue,
+      did,
+      clock,
+      told: events,
+    } = await desk(async (step, give) => {
       if (step === 'drain/a') await give({ order: 'pause', reason: 'lunch' });
     });
     const running = run();
     await clock.sleep(minutes(90));
     expect(did).toEqual(['fetch/a', 'fetch/b', 'drain/a', 'boot/a']);
-    expect(told).toContainEqual(
+    expect(events).toContainEqual(
       expect.objectContaining({
         type: 'step.waiting',
         step: 'drain/b',
         reason: expect.stringMatching(/paused: lunch/) as string,
       }),
     );
-    await order({ order: 'resume' });
+    await issue({ order: 'resume' });
     expect(await running).toMatchObject({ failed: [], interrupted: false });
     expect(did).toHaveLength(6);
   });
 
   it('apply to a run that starts later, and are journalled once', async () => {
-    const { run, order, did, clock, journal } = await desk();
-    await order({ order: 'pause' });
+    const { run, order: issue, did, clock, journal } = await desk();
+    await issue({ order: 'pause' });
     const running = run();
     await clock.sleep(minutes(5));
     expect(did).toEqual([]);
-    await order({ order: 'abort' });
+    await issue({ order: 'abort' });
     expect(await running).toMatchObject({ interrupted: true });
     expect(did).toEqual([]);
-    const orders = journal.entries.flatMap(({ record }) => (record.type === 'order.given' ? [record.order] : []));
-    expect(orders).toEqual(['pause', 'abort']);
+    const requests = journal.entries.flatMap(({ record }) => (record.type === 'order.given' ? [record.order] : []));
+    expect(requests).toEqual(['pause', 'abort']);
   });
 
   it('block a locked machine, unless it is already in progress', async () => {

@@ -51,9 +51,9 @@ export async function watchControlRequests({
   let standing: ControlState = controlStateOf([]);
   /** Returns the requests that were not in the journal yet. */
   const poll = async (): Promise<readonly IssuedControlRequest[]> => {
-    const orders = await readControlRequests(stateDirectory, files);
-    standing = controlStateOf(orders);
-    const fresh = orders.filter((one) => !noted.has(keyOf(one)));
+    const requests = await readControlRequests(stateDirectory, files);
+    standing = controlStateOf(requests);
+    const fresh = requests.filter((one) => !noted.has(keyOf(one)));
     for (const one of fresh) {
       noted.add(keyOf(one));
       await journal.append({ type: 'order.given', ...one });

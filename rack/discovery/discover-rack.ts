@@ -26,11 +26,11 @@ export async function discoverRack(
   if (!options.readOnly) await open.bootServer.tryStart();
   const asleep = await powerOnMachines(open, concerns);
   if (asleep !== undefined) return { early: asleep };
-  const isUnderWay = (name: string) => memory.installOf(name).isUncertain;
+  const isInProgress = (name: string) => memory.installOf(name).isUncertain;
   const discovery = discoveryPlan({
     ...options.rackFile,
     ...watch,
-    isUnderWay,
+    isInProgress,
     findRemoved: memory.findRemoved,
     timeout,
   }).filter(({ machine }) => machine === undefined || concerns(machine));

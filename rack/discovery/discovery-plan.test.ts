@@ -38,10 +38,10 @@ const discover = (...seen: Partial<Machine>[]) => discoverWith({}, ...seen);
 
 function discoverWith(
   {
-    isUnderWay = false,
+    isInProgress = false,
     isRemoved = false,
     atOwnAddress,
-  }: { isUnderWay?: boolean; isRemoved?: boolean; atOwnAddress?: ReadFailure },
+  }: { isInProgress?: boolean; isRemoved?: boolean; atOwnAddress?: ReadFailure },
   ...seen: Partial<Machine>[]
 ) {
   const machines = seen.map(
@@ -58,7 +58,7 @@ function discoverWith(
     timeout: discoveryTimeout,
     place: (path) => ({ file: 'rack.yaml', path: path.join('/'), line: 7 }),
     rack: () => ({ machines: new Map(machines.map((machine) => [machine.id, machine])) }),
-    isUnderWay: () => isUnderWay,
+    isInProgress: () => isInProgress,
     findRemoved: (macs) =>
       isRemoved && macs.includes(mac) ? { name: 'cp-1', macs, at: 'yesterday', isReplaced: false } : undefined,
     wasInspected: () => true,
@@ -137,7 +137,7 @@ describe('discoveryPlan', () => {
       /existing Talos install on \/dev\/nvme0n1.*rackwright wipe cp-1 RACKFILE/,
     ) as string;
     expect(await discover(leftover)).toMatchObject({ kind: 'blocked', reason });
-    expect(await discoverWith({ isUnderWay: true }, leftover)).toEqual({ kind: 'done' });
+    expect(await discoverWith({ isInProgress: true }, leftover)).toEqual({ kind: 'done' });
   });
 
   it.each<[string, Disk[], RegExp]>([

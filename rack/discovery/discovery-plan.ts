@@ -25,7 +25,7 @@ export interface Discovery {
   readonly lastFailure: (address: string) => ReadFailure | undefined;
   readonly wasInspected: (address: string) => boolean;
   /** Whether an install of this machine is unconfirmed. If so, the install step evaluates its disks. */
-  readonly isUnderWay: (name: string) => boolean;
+  readonly isInProgress: (name: string) => boolean;
   /** Finds a machine with any of these MAC addresses that was removed while unreachable. */
   readonly findRemoved?: (macs: readonly string[]) => RemovedMachine | undefined;
   readonly timeout: Millis;
@@ -54,7 +54,7 @@ export function discoveryPlan(discovery: Discovery): Plan {
 /** Returns the verdict, or an error message about the entry's disk selector. */
 function checkDiscovered(
   entry: MachineSpec,
-  { spec, rack, lastFailure, wasInspected, isUnderWay, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
+  { spec, rack, lastFailure, wasInspected, isInProgress, findRemoved }: Omit<Discovery, 'rack'> & { rack: Rack },
 ): Verdict | string {
   const resolution = resolveMachine(entry, spec, rack);
   const { macs = [], talos: reading } = resolution.kind === 'found' ? resolution.machine : {};
@@ -84,7 +84,7 @@ function checkDiscovered(
   const other = addresses.find((one) => !wasInspected(one.address))?.address;
   if (other !== undefined)
     return blocked(`reachable at ${talos.address}; checking ${other}, which it was also assigned`);
-  if (isUnderWay(entry.name)) return done;
+  if (isInProgress(entry.name)) return done;
   if (talos.systemDisk !== undefined) {
     const { message, remedy } = leftoverInstall({ name: entry.name, disk: `/dev/${talos.systemDisk}` });
     return blocked(`${message}. ${remedy}`);

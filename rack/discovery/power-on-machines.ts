@@ -18,8 +18,8 @@ export async function powerOnMachines(
 ): Promise<RunOutcome | undefined> {
   const { options, watch } = open;
   const { spec } = options.rackFile;
-  const looked = spec.machines.filter(({ name }) => concerns(name)).map(async (entry) => stepFor(open, entry));
-  const plan: Plan = (await Promise.all(looked)).flat();
+  const inspected = spec.machines.filter(({ name }) => concerns(name)).map(async (entry) => stepFor(open, entry));
+  const plan: Plan = (await Promise.all(inspected)).flat();
   if (plan.length === 0) return undefined;
   const machines = spec.machines.filter(({ name }) => plan.some(({ machine }) => machine === name));
   const seen = { spec: { ...spec, machines }, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() };
@@ -41,7 +41,7 @@ async function stepFor(open: OpenRack, entry: MachineSpec): Promise<readonly Ste
     known.length > 0
       ? memory.findRemoved(known) !== undefined
       : memory.removedMachines().some(({ name }) => name === entry.name);
-  if (isRemoved || memory.installOf(entry.name).isBegun) return [];
+  if (isRemoved || memory.installOf(entry.name).wasStarted) return [];
   const power = await open.power(entry);
   if (power === undefined) return [];
   // Attach before it boots: Talos prints its certificate fingerprint on the console only once.

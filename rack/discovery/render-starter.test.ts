@@ -57,7 +57,9 @@ describe('renderStarter', () => {
     expect([...new Set(problemsOf(text))]).toEqual(['network.vip']);
     const { spec } = parseRackFile('rack.yaml', filled(text));
     expect(spec.network).toMatchObject({ subnet: '10.0.0.0/24' });
-    expect(spec.machines.map(({ name, role, mac, address, disk: wish }) => [name, role, mac, address, wish])).toEqual([
+    expect(
+      spec.machines.map(({ name, role, mac, address, disk: selector }) => [name, role, mac, address, selector]),
+    ).toEqual([
       ['cp-1', 'controlplane', '52:54:00:00:00:01', '10.0.0.201', { serial: 'S-1' }],
       ['cp-2', 'controlplane', '52:54:00:00:00:02', '10.0.0.202', { serial: 'S-2' }],
       ['cp-3', 'controlplane', '52:54:00:00:00:03', '10.0.0.203', { serial: 'S-3' }],
@@ -75,13 +77,13 @@ describe('renderStarter', () => {
 
   it('is valid immediately if the operator supplied all values up front', () => {
     const machines = [machine(1, disk('a'))];
-    const said = { interfaceName: 'eno1', vip: '10.0.0.10', fluxUrl: 'oci://registry.lab/fleet' };
+    const answers = { interfaceName: 'eno1', vip: '10.0.0.10', fluxUrl: 'oci://registry.lab/fleet' };
     const text = renderStarter({
       name: 'lab',
       talosVersion: 'v1.13.9',
       kubernetesVersion: 'v1.34.1',
       machines,
-      ...said,
+      ...answers,
     });
     expect(parseRackFile('rack.yaml', text).spec.flux.source).toMatchObject({ kind: 'OCIRepository', tag: 'latest' });
   });

@@ -89,10 +89,10 @@ describe('loadRackFile', () => {
       'apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: mine\n',
       { path: 'hostname', line: 3, column: 1, says: /must not change the hostname/ },
     ],
-  ])('rejects a patch with %s and locates it in the patch file', async (_what, patch, { says, ...place }) => {
+  ])('rejects a patch with %s and locates it in the patch file', async (_what, patch, { says: message, ...place }) => {
     const fault = await refusalOf(rack(), { '/rack/all.yaml': patch });
     expect(fault.places[0]).toEqual({ file: 'all.yaml', ...place });
-    expect(fault.message).toMatch(says);
+    expect(fault.message).toMatch(message);
     expect(fault.message).toContain(`all.yaml:${place.line}:${place.column}`);
   });
 
@@ -146,11 +146,11 @@ describe('loadRackFile', () => {
       /No such key: memory at character 9; available machine facts: uuid, macs/,
     ],
     ['not boolean', 'machine.uuid', /evaluates to string; allowed: a boolean expression/],
-  ])('rejects and locates a selector that is %s', async (_what, selector, says) => {
+  ])('rejects and locates a selector that is %s', async (_what, selector, message) => {
     const big = `{ role: worker, disk: { serial: X }, selector: ${selector}, count: 2, addresses: 10.0.0.50-10.0.0.59 }`;
     const fault = await refusalOf(`${rack({ all: '    - inline: { machine: {} }\n' })}classes:\n  big: ${big}\n`);
     expect(fault.places).toEqual([{ file: 'rack.yaml', path: 'classes.big.selector', line: 19, column: 45 }]);
-    expect(fault.message).toMatch(says);
+    expect(fault.message).toMatch(message);
   });
 
   describe('maintenance configs', () => {

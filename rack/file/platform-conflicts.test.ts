@@ -36,8 +36,8 @@ describe('components that the platform installs instead of Talos', () => {
       /enables the Talos CNI/,
     ],
     ['v1.14.5', { apiVersion: 'v1alpha1', kind: 'KubeProxyConfig', enabled: true }, /enables kube-proxy/],
-  ])('cannot be re-enabled by a patch on Talos %s: %j', async (version, patch, says) => {
-    await expect(load(patched(version, patch))).rejects.toThrow(says);
+  ])('cannot be re-enabled by a patch on Talos %s: %j', async (version, patch, message) => {
+    await expect(load(patched(version, patch))).rejects.toThrow(message);
   });
 
   it.each([{ values: { cilium: { kubeProxyReplacement: false } } }, { without: ['cilium'] }])(

@@ -14,8 +14,8 @@ export const withFingerprints = (
     ...rackFile.spec,
     machines: rackFile.spec.machines.map((entry) => {
       const fingerprint = given.get(entry.name);
-      const isKept = which !== 'all' && entry.fingerprint !== undefined;
-      return fingerprint === undefined || isKept ? entry : { ...entry, fingerprint };
+      const isRetained = which !== 'all' && entry.fingerprint !== undefined;
+      return fingerprint === undefined || isRetained ? entry : { ...entry, fingerprint };
     }),
   },
 });

@@ -33,12 +33,12 @@ async function run(answer: (about: string) => GateVerdict, isDone: readonly stri
     step('drain/b', ['boot/a']),
     step('boot/b', ['drain/b']),
   ];
-  const ask = async ({ name }: Hook, machine = 'run') => {
+  const evaluate = async ({ name }: Hook, machine = 'run') => {
     did.push(`${name} ${machine}`);
     return answer(`${name} ${machine}`);
   };
   const signals = { pause: never, stop: never };
-  const hooked = overrideGates(addHooks(plan, all, { ask, clock }), overrides);
+  const hooked = overrideGates(addHooks(plan, all, { ask: evaluate, clock }), overrides);
   const { failed } = await runPlan({
     plan: hooked,
     journal,

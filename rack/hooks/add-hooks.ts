@@ -26,11 +26,11 @@ export type CallHook = (hook: Hook, machine: string | undefined, signal: AbortSi
 export function addHooks(
   plan: Plan,
   hooks: readonly Hook[],
-  { ask, clock }: { readonly ask: CallHook; readonly clock: Pick<Clock, 'monotonic'> },
+  { ask: evaluate, clock }: { readonly ask: CallHook; readonly clock: Pick<Clock, 'monotonic'> },
 ): Plan {
   if (hooks.length === 0 || plan.length === 0) return plan;
   const at = (when: Hook['when']) => hooks.filter((hook) => hook.when === when);
-  const gateOf = (hook: Hook, machine?: string) => hookGate(hook, (signal) => ask(hook, machine, signal), clock);
+  const gateOf = (hook: Hook, machine?: string) => hookGate(hook, (signal) => evaluate(hook, machine, signal), clock);
 
   const { steps: guarded, begun } = gateMachineStart(plan, (step) =>
     disruptsMachine(step) ? at('before-machine').map((hook) => gateOf(hook, step.machine)) : [],
@@ -96,7 +96,7 @@ const lastSteps = (plan: Plan): Plan =>
  */
 function hookGate(
   { name, minutes: span }: Hook,
-  ask: (signal: AbortSignal) => Promise<GateVerdict>,
+  evaluate: (signal: AbortSignal) => Promise<GateVerdict>,
   clock: Pick<Clock, 'monotonic'>,
 ): Gate {
   let since: Millis | undefined;
@@ -105,7 +105,7 @@ function hookGate(
     title: `Run hook ${name}`,
     async check(_found, signal) {
       since ??= clock.monotonic();
-      const answer = await ask(signal);
+      const answer = await evaluate(signal);
       if (answer.kind !== 'wait' || clock.monotonic() - since < minutes(span)) return answer;
       return { kind: 'stop', fault: notReady({ hook: name, reason: answer.reason, span }) };
     },

@@ -9,7 +9,7 @@ import { callHook } from './call-hook.ts';
 
 const question = { hook: 'ops', when: 'before-machine', rack: 'lab', run: 'a1b2c3', machine: 'cp-1' } as const;
 const { signal } = new AbortController();
-const ask = (more: Partial<Hook>) =>
+const call = (more: Partial<Hook>) =>
   callHook(
     { name: 'ops', when: 'before-machine', minutes: 1, ...more },
     question,
@@ -26,11 +26,11 @@ describe('a program hook', () => {
       { kind: 'stop', fault: { message: `Hook ops rejected the operation: ${JSON.stringify(question)}` } },
     ],
   ])('%s', async (script, answer) => {
-    expect(await ask({ program: ['sh', '-c', script] })).toMatchObject(answer);
+    expect(await call({ program: ['sh', '-c', script] })).toMatchObject(answer);
   });
 
   it('rejects the operation when the program is missing', async () => {
-    expect(await ask({ program: ['/no/such/program'] })).toMatchObject({
+    expect(await call({ program: ['/no/such/program'] })).toMatchObject({
       kind: 'stop',
       fault: { message: expect.stringContaining('ENOENT') as string },
     });
@@ -48,7 +48,8 @@ describe('an HTTP hook', () => {
 
   it('maps the status code to a result and reports the body', async () => {
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const at = (status: number) => ask({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}` });
+    const at = (status: number) =>
+      call({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}` });
     expect(await at(204)).toEqual({ kind: 'pass' });
     expect(await at(503)).toMatchObject({ kind: 'wait', reason: 'hook ops is not ready: cp-1 is busy' });
     expect(await at(403)).toMatchObject({ kind: 'stop', fault: { code: 'rack/hook-refused' } });

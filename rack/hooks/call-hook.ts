@@ -8,7 +8,7 @@ import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 const refused = defineFault<{ hook: string; says: string }>('rack/hook-refused', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ hook, says }) => `Hook ${hook} rejected the operation: ${says}`,
+  title: ({ hook, says: message }) => `Hook ${hook} rejected the operation: ${message}`,
   state: () => 'No later step was started.',
   remedy: ({ hook }) =>
     `Resolve what the hook reports and run the command again, or override it with --override hook-${hook}=REASON.`,
@@ -52,18 +52,18 @@ export async function callHook(
   if (url !== undefined) {
     const headers = { 'content-type': 'application/json' };
     const answer = await openHttp({ method: 'POST', url, headers, body }, combinedSignal);
-    const says = lastLineOf(await readBodyStart(answer.body)) ?? `HTTP status ${answer.status}`;
+    const message = lastLineOf(await readBodyStart(answer.body)) ?? `HTTP status ${answer.status}`;
     if (answer.status >= 200 && answer.status < 300) return pass;
-    return retryableStatuses.has(answer.status) ? waitFor(name, says) : stop(refused({ hook: name, says }));
+    return retryableStatuses.has(answer.status) ? waitFor(name, message) : stop(refused({ hook: name, says: message }));
   }
   const { exitCode, output } = await runProgram({ argv: program, directory, input: body }, combinedSignal);
-  const says = lastLineOf(output) ?? (exitCode === undefined ? 'killed by a signal' : `exit code ${exitCode}`);
+  const message = lastLineOf(output) ?? (exitCode === undefined ? 'killed by a signal' : `exit code ${exitCode}`);
   if (exitCode === 0) return pass;
-  return exitCode === tempFailExitCode ? waitFor(name, says) : stop(refused({ hook: name, says }));
+  return exitCode === tempFailExitCode ? waitFor(name, message) : stop(refused({ hook: name, says: message }));
 }
 
-const waitFor = (name: string, says: string): GateVerdict => ({
-  ...{ kind: 'wait', reason: `hook ${name} is not ready: ${says}`, isPatient: true },
+const waitFor = (name: string, message: string): GateVerdict => ({
+  ...{ kind: 'wait', reason: `hook ${name} is not ready: ${message}`, isPatient: true },
 });
 
 /** The last line of the output is shown to the operator. */

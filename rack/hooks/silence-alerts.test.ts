@@ -11,9 +11,9 @@ const alerts = { alertmanager: 'http://alerts.example:9093/', matchers: { cluste
 async function silence(status = 200) {
   const clock = new VirtualClock();
   const calls: HttpDownloadCall[] = [];
-  const told: Event[] = [];
+  const events: Event[] = [];
   const end = await silenceAlerts({
-    ...{ spec: { name: 'lab', alerts }, run: 'a1b2c3', clock, emit: (event) => void told.push(event) },
+    ...{ spec: { name: 'lab', alerts }, run: 'a1b2c3', clock, emit: (event) => void events.push(event) },
     async openHttp(call) {
       calls.push(call);
       const body = (async function* () {
@@ -24,12 +24,12 @@ async function silence(status = 200) {
   });
   const bodies = () =>
     calls.flatMap(({ body }) => (body === undefined ? [] : [JSON.parse(body) as { endsAt: string }]));
-  return { clock, calls, told, end, bodies };
+  return { clock, calls, told: events, end, bodies };
 }
 
 it('keeps a short silence renewed for the duration of the run', async () => {
   const { clock, calls, end, bodies } = await silence();
-  const begun = clock.now().getTime();
+  const startedAt = clock.now().getTime();
   await clock.sleep(minutes(5));
   expect(bodies()).toMatchObject([
     {
@@ -39,14 +39,14 @@ it('keeps a short silence renewed for the duration of the run', async () => {
     { id: 's-1' },
     { id: 's-1' },
   ]);
-  expect(bodies().map(({ endsAt }) => (Date.parse(endsAt) - begun) / minutes(1))).toEqual([5, 7, 9]);
+  expect(bodies().map(({ endsAt }) => (Date.parse(endsAt) - startedAt) / minutes(1))).toEqual([5, 7, 9]);
   await end();
   expect(calls.at(-1)).toEqual({ method: 'DELETE', url: 'http://alerts.example:9093/api/v2/silence/s-1' });
 });
 
 it('warns and continues when Alertmanager is unreachable', async () => {
-  const { told, end } = await silence(500);
-  expect(told).toMatchObject([
+  const { told: events, end } = await silence(500);
+  expect(events).toMatchObject([
     { type: 'plan.doubted', reason: expect.stringMatching(/^Alerts are not silenced/) as string },
   ]);
   await end();

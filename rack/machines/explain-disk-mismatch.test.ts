@@ -13,8 +13,8 @@ describe('disk selectors against disks recorded from a real Talos', () => {
     [{ wwid: 'naa.55cd2e4152c1ab10' }, 'sdb'],
     [{ model: 'INTEL_SSDSC2KB48' }, 'sdb'],
     [{ wwid: 't10.ATA     QEMU HARDDISK                           MD0001' }, 'sdc'],
-  ])('%j is valid in a rack file and matches %s', (wish, name) => {
-    expect(resolveDisk(diskSelector.parse(wish), recordedDisks)).toMatchObject({ kind: 'one', disk: { name } });
+  ])('%j is valid in a rack file and matches %s', (selector, name) => {
+    expect(resolveDisk(diskSelector.parse(selector), recordedDisks)).toMatchObject({ kind: 'one', disk: { name } });
   });
 
   it('has no id for a USB disk, which reports neither serial nor WWID', () => {

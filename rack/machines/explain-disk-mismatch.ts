@@ -11,14 +11,14 @@ const pathsOf = (disks: readonly Disk[]) => disks.map(({ path }) => path).join('
  * virtio-scsi and USB disks) exposes no serial number and only 16 characters of the model.
  */
 const mismatchHints: readonly MismatchHint[] = [
-  ({ except = [], ...wish }, disks) => {
-    const stored = storageDisks([wish], storageDisks(except, disks));
+  ({ except = [], ...selector }, disks) => {
+    const stored = storageDisks([selector], storageDisks(except, disks));
     return stored.length === 0 ? undefined : `It matches ${pathsOf(stored)}, which the rack file reserves for storage.`;
   },
   ({ except = [], slot }, disks) => {
     const bare = disks.filter((disk) => disk.slot === undefined);
-    const isAsked = slot !== undefined || except.some((wish) => wish.slot !== undefined);
-    return isAsked && bare.length > 0
+    const isRequested = slot !== undefined || except.some((selector) => selector.slot !== undefined);
+    return isRequested && bare.length > 0
       ? `The rack file selects by slot, but Talos reports no slot for ${pathsOf(bare)}.`
       : undefined;
   },
@@ -44,8 +44,8 @@ export function explainDiskMismatch(selector: DiskSelector, disks: readonly Disk
 }
 
 /** Formats a selector: `wwid naa.5000c500a1b2c3d4`, `transport sata, minSizeGB 900`. */
-export const renderDiskSelector = ({ except: _, ...wish }: DiskSelector): string =>
-  Object.entries(wish)
+export const renderDiskSelector = ({ except: _, ...selector }: DiskSelector): string =>
+  Object.entries(selector)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key} ${String(value)}`)
     .join(', ');

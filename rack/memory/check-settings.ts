@@ -125,7 +125,7 @@ export function checkSettings(
 ): void {
   const before = memory.lastPlan()?.settings;
   if (before === undefined) return;
-  const isInstallStarted = (name: string) => memory.installOf(name).isBegun;
+  const isInstallStarted = (name: string) => memory.installOf(name).wasStarted;
   const names = new Set(Object.keys(before).flatMap((path) => /^machines\.(.+)\.role$/.exec(path)?.[1] ?? []));
   const isAnyInstallStarted = [...names].some(isInstallStarted);
   const now = settingsOf(spec);

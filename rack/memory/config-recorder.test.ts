@@ -14,17 +14,17 @@ const config = (swappiness: string, more = '') =>
 const place = { document: 'main', path: 'machine.sysctls.vm.swappiness' };
 const digests = (text: string) => digestConfig(text, { minor: 'v1.13', key: fakeSecrets.clusterSecret });
 
-async function keeper() {
+async function openRecorder() {
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock: new VirtualClock() });
   const memory = rackMemory(journal);
-  const keep = configRecorder(exampleSpec(), { memory, secrets: { read: async () => fakeSecrets } });
-  return { journal, memory, keep };
+  const recorder = configRecorder(exampleSpec(), { memory, secrets: { read: async () => fakeSecrets } });
+  return { journal, memory, keep: recorder };
 }
 
 describe('last applied config', () => {
   it('is recorded without any of its values', async () => {
-    const { journal, keep } = await keeper();
-    await keep('a', { config: config('1'), running: '' });
+    const { journal, keep: recorder } = await openRecorder();
+    await recorder('a', { config: config('1'), running: '' });
     expect(JSON.stringify(journal.entries)).not.toMatch(/hunter2|"1"|worker/);
   });
 
@@ -34,19 +34,19 @@ describe('last applied config', () => {
     { what: 'another value', runs: config('3'), isElsewhere: true },
     { what: 'no value', runs: 'machine:\n  type: worker\n', isElsewhere: true },
   ])('detects an external change when the machine has $what', async ({ runs, isElsewhere }) => {
-    const { memory, keep } = await keeper();
-    await keep('a', { config: config('2'), running: config('1') });
+    const { memory, keep: recorder } = await openRecorder();
+    await recorder('a', { config: config('2'), running: config('1') });
     expect(isChangedElsewhere(place, digests(runs), memory.sentConfig('a')!)).toBe(isElsewhere);
   });
 
   it('does not adopt an external change when only another value was applied', async () => {
-    const { memory, keep } = await keeper();
-    await keep('a', { config: config('1'), running: '' });
+    const { memory, keep: recorder } = await openRecorder();
+    await recorder('a', { config: config('1'), running: '' });
     const theirs = config('3');
-    const mended = config('3', 'cluster:\n  clusterName: lab\n');
-    await keep('a', { config: mended, running: theirs, isPart: true });
+    const fixed = config('3', 'cluster:\n  clusterName: lab\n');
+    await recorder('a', { config: fixed, running: theirs, isPart: true });
     const sent = memory.sentConfig('a')!;
-    expect(isChangedElsewhere(place, digests(mended), sent)).toBe(true);
-    expect(isChangedElsewhere({ document: 'main', path: 'cluster.clusterName' }, digests(mended), sent)).toBe(false);
+    expect(isChangedElsewhere(place, digests(fixed), sent)).toBe(true);
+    expect(isChangedElsewhere({ document: 'main', path: 'cluster.clusterName' }, digests(fixed), sent)).toBe(false);
   });
 });

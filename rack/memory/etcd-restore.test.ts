@@ -14,7 +14,7 @@ it('tracks a restore from bootstrap until the controllers are released, and star
   // It had no data, so its step never started.
   expect(await stageAfter('step.confirmed', wipeEtcdStepId('cp-1'))).toBeUndefined();
   expect(await stageAfter('step.started', restoreStepId)).toBe('told');
-  expect(restore.begunOn()).toBe('cp-1');
+  expect(restore.startedOn()).toBe('cp-1');
   expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
   expect(await stageAfter('step.confirmed', releaseStepId)).toBeUndefined();
   await restore.begin('again');

@@ -20,7 +20,7 @@ export interface EtcdRestore {
    */
   readonly stage: () => 'told' | 'lives' | undefined;
   /** In the stage `told`: the machine that bootstraps from the backup. */
-  readonly begunOn: () => string | undefined;
+  readonly startedOn: () => string | undefined;
   /** Resets the recorded progress, so that a new restore can start. */
   readonly begin: (reason: string) => Promise<void>;
 }
@@ -32,7 +32,7 @@ export function etcdRestore(journal: Pick<Journal, 'entries' | 'pastOf' | 'appen
       if (uncertain) return 'told';
       return confirmed && !journal.pastOf(releaseStepId).confirmed ? 'lives' : undefined;
     },
-    begunOn() {
+    startedOn() {
       const { uncertain, memory } = journal.pastOf(restoreStepId);
       return uncertain ? memory?.['machine'] : undefined;
     },

@@ -26,7 +26,7 @@ export interface MachineHistory extends MachineSnapshot {
   readonly isUncertain: boolean;
   /** The step was confirmed as done. */
   readonly isConfirmed: boolean;
-  readonly isBegun: boolean;
+  readonly wasStarted: boolean;
 }
 
 /** Decodes the history of such a step. The inverse is `encodeMachineSnapshot`. */
@@ -35,7 +35,7 @@ export function decodeMachineHistory({ uncertain, confirmed, memory }: StepHisto
   return {
     isUncertain: uncertain,
     isConfirmed: confirmed,
-    isBegun: uncertain || confirmed,
+    wasStarted: uncertain || confirmed,
     ...(bootMark === undefined ? {} : { bootMark }),
     ...(disk === undefined ? {} : { disk: disk as DiskId }),
     ...(unverified === undefined ? {} : { isUnverified: true }),

@@ -87,7 +87,7 @@ export const volumeProvenStepId = 'volume/removed';
 export function rackMemory(journal: Pick<Journal, 'entries' | 'pastOf' | 'append'>): RackMemory {
   const installOf = (machine: string) => decodeMachineHistory(journal.pastOf(installStepId(machine)));
   const forgetInstall = async (machine: string, reason: string) => {
-    if (installOf(machine).isBegun)
+    if (installOf(machine).wasStarted)
       await journal.append({ type: 'step.permitted', step: installStepId(machine), reason });
   };
   return {

@@ -76,10 +76,10 @@ describe('removedMachines', () => {
       fc.property(fc.array(record, { minLength: 1, maxLength: 12 }), (records) => {
         const entries = entriesOf(...records).map((entry, at) => hashEntry({ ...entry, seq: at + 1, prev: '' }));
         const checkpoint = compactEntries(entries, '2026-09-12T10:00:00.000Z')?.record;
-        const kept = checkpoint?.type === 'journal.compacted' ? checkpoint.kept : [];
-        expect(frozenMachines(kept)).toEqual(frozenMachines(entries));
+        const retained = checkpoint?.type === 'journal.compacted' ? checkpoint.kept : [];
+        expect(frozenMachines(retained)).toEqual(frozenMachines(entries));
         for (const one of ['mac-1', 'mac-2', 'mac-3']) {
-          const known = [kept, entries].map((some) => removedFinder({ entries: some })([one]));
+          const known = [retained, entries].map((some) => removedFinder({ entries: some })([one]));
           expect(known[0]).toEqual(known[1]);
         }
       }),

@@ -23,8 +23,9 @@ export function measuredStepMinutes(entries: readonly JournalEntry[]): ReadonlyM
     if (record.type === 'step.started') started.set(record.step, now);
     if (record.type !== 'step.confirmed') continue;
     const [kind = '', machine] = record.step.split('/');
-    const begun = started.get(record.step) ?? (machine === undefined ? undefined : doneBefore.get(machine));
-    if (begun !== undefined && now >= begun) spans.set(kind, [...(spans.get(kind) ?? []), (now - begun) / 60_000]);
+    const startedAt = started.get(record.step) ?? (machine === undefined ? undefined : doneBefore.get(machine));
+    if (startedAt !== undefined && now >= startedAt)
+      spans.set(kind, [...(spans.get(kind) ?? []), (now - startedAt) / 60_000]);
     if (machine !== undefined) doneBefore.set(machine, now);
   }
   return new Map([...spans].map(([kind, minutes]) => [kind, Math.ceil(medianOf(minutes.slice(-maxSamples)))]));

@@ -5,11 +5,11 @@ import { readPowerLogins, savePowerLogin } from './power-logins.ts';
 it('stores a default login and per-machine logins encrypted', async () => {
   const files = new MemoryFiles();
   const place = { stateDirectory: '/state', identityPath: '/age.key' };
-  const keep = (user: string, password: string, ...machines: string[]) =>
+  const save = (user: string, password: string, ...machines: string[]) =>
     savePowerLogin(place, { login: { user, password }, machines }, files);
   expect(await readPowerLogins(place, files)).toEqual({ machines: {} });
-  await keep('root', 'calvin');
-  const path = await keep('admin', 'xyzzy', 'cp-1');
+  await save('root', 'calvin');
+  const path = await save('admin', 'xyzzy', 'cp-1');
   expect(await readPowerLogins(place, files)).toEqual({
     all: { user: 'root', password: 'calvin' },
     machines: { 'cp-1': { user: 'admin', password: 'xyzzy' } },

@@ -41,7 +41,7 @@ export async function savePowerLogin(
     ...(machines.length === 0 ? { all: login } : {}),
     machines: { ...before.machines, ...own },
   };
-  const sealed = encryptedFileOf(place);
-  await writeEncrypted(sealed, logins, files);
-  return sealed.path;
+  const encryptedFile = encryptedFileOf(place);
+  await writeEncrypted(encryptedFile, logins, files);
+  return encryptedFile.path;
 }

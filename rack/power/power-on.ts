@@ -17,7 +17,7 @@ export interface PowerOnOptions {
   readonly after: readonly string[];
   readonly clock: Pick<Clock, 'monotonic'>;
   /** The machine was just powered off and must stay off briefly. */
-  readonly rests?: boolean;
+  readonly waitsBeforePowerOn?: boolean;
   /** Boot from the network once. `emit` receives a warning if the BMC refuses that. */
   readonly fromNetwork?: { readonly emit: Emit } | undefined;
 }
@@ -26,7 +26,7 @@ export interface PowerOnOptions {
  * A step that powers a machine on. Machines on the same PDU start one at a time, to limit inrush current. With
  * Wake-on-LAN the step only sends the packet, as there is no confirmation.
  */
-export function powerOnStep({ entry, power, after, clock, rests, fromNetwork }: PowerOnOptions): Step {
+export function powerOnStep({ entry, power, after, clock, waitsBeforePowerOn, fromNetwork }: PowerOnOptions): Step {
   const { name, failureDomain } = entry;
   let offSince: Millis | undefined;
   let requestedAt: Millis | undefined;
@@ -44,7 +44,7 @@ export function powerOnStep({ entry, power, after, clock, rests, fromNetwork }: 
       if (state === 'on') return done;
       const now = clock.monotonic();
       offSince ??= now;
-      if (rests && now - offSince < minOffTime) return blocked(`staying off for ${minOffTime / 1000}s`);
+      if (waitsBeforePowerOn && now - offSince < minOffTime) return blocked(`staying off for ${minOffTime / 1000}s`);
       if (state === 'changing' || (requestedAt !== undefined && now - requestedAt < retryAfter))
         return blocked('is powering on');
       return todo('is off');

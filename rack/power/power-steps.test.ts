@@ -12,17 +12,17 @@ const { signal } = new AbortController();
 
 /** A fake BMC that reports these states in order, then repeats the last one. */
 function switchOf(...states: PowerState[]) {
-  const told: string[] = [];
-  const note = (what: string) => async () => void told.push(what);
+  const reported: string[] = [];
+  const note = (what: string) => async () => void reported.push(what);
   const power: MachinePower = {
     by: 'its switch',
     status: async () => (states.length > 1 ? states.shift() : states[0]) ?? 'on',
     on: note('on'),
-    off: async (how) => void told.push(how),
+    off: async (how) => void reported.push(how),
     identify: note('identify'),
     bootFromNetworkOnce: note('network'),
   };
-  return { power, told };
+  return { power, told: reported };
 }
 
 describe('powerOffStep', () => {
@@ -40,39 +40,39 @@ describe('powerOffStep', () => {
 
   function shuttingDown(talos: 'reachable' | 'unreachable', driver: Partial<MachinePower> = {}) {
     const clock = new VirtualClock();
-    const { power, told } = switchOf('on');
+    const { power, told: reported } = switchOf('on');
     const shutDown = async () => {
       if (talos === 'unreachable') throw powerRefused({ by: 'Talos', what: 'respond', why: 'timed out' });
-      told.push('talos');
+      reported.push('talos');
     };
-    const graceful = { shutDown, emit: ({ type }: { type: string }) => void told.push(type) };
+    const graceful = { shutDown, emit: ({ type }: { type: string }) => void reported.push(type) };
     return {
       clock,
-      told,
+      told: reported,
       step: powerOffStep({ name: 'cp-1', power: { ...power, ...driver }, graceful, after: [], clock }),
     };
   }
 
   it('shuts down through Talos, and cuts the power with a warning only after five minutes', async () => {
-    const { clock, told, step } = shuttingDown('reachable');
+    const { clock, told: reported, step } = shuttingDown('reachable');
     await applyStep(step);
     await clock.sleep(seconds(299));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'is shutting down' });
     await clock.sleep(seconds(2));
     await applyStep(step);
-    expect(told).toEqual(['talos', 'plan.doubted', 'hard']);
+    expect(reported).toEqual(['talos', 'plan.doubted', 'hard']);
   });
 
   it('asks the BMC for a graceful shutdown when Talos is unreachable', async () => {
-    const { told, step } = shuttingDown('unreachable');
+    const { told: reported, step } = shuttingDown('unreachable');
     await applyStep(step);
-    expect(told).toEqual(['gently']);
+    expect(reported).toEqual(['gently']);
   });
 
   it('does not let a PDU cut the power in place of a graceful shutdown', async () => {
-    const { told, step } = shuttingDown('unreachable', { isHardOffOnly: true });
+    const { told: reported, step } = shuttingDown('unreachable', { isHardOffOnly: true });
     await applyStep(step);
-    expect(told).toEqual(['plan.doubted']);
+    expect(reported).toEqual(['plan.doubted']);
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked' });
   });
 });
@@ -82,27 +82,27 @@ describe('powerOnStep', () => {
 
   it('waits before powering on a machine that was just powered off', async () => {
     const clock = new VirtualClock();
-    const step = powerOnStep({ entry, power: switchOf('off').power, after: [], clock, rests: true });
+    const step = powerOnStep({ entry, power: switchOf('off').power, after: [], clock, waitsBeforePowerOn: true });
     expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'staying off for 10s' });
     await clock.sleep(seconds(11));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
   });
 
   it('powers on with a warning if the BMC rejects the boot override', async () => {
-    const { power, told } = switchOf('off');
+    const { power, told: reported } = switchOf('off');
     const bootFromNetworkOnce = () => Promise.reject(powerRefused({ by: 'it', what: 'do it', why: 'no' }));
     const stubborn = { ...power, bootFromNetworkOnce };
-    const fromNetwork = { emit: (event: object) => void told.push(JSON.stringify(event)) };
+    const fromNetwork = { emit: (event: object) => void reported.push(JSON.stringify(event)) };
     await applyStep(powerOnStep({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork }));
-    expect(told).toEqual([expect.stringMatching(/plan\.doubted.*failed to do it: no/), 'on']);
+    expect(reported).toEqual([expect.stringMatching(/plan\.doubted.*failed to do it: no/), 'on']);
   });
 
   it('claims only that a packet was sent for Wake-on-LAN', async () => {
-    const { power, told } = switchOf('off');
+    const { power, told: reported } = switchOf('off');
     const step = powerOnStep({ entry, power: { ...power, isWakeOnly: true }, after: [], clock: new VirtualClock() });
     expect(step.title).toBe('Send a Wake-on-LAN packet to cp-1');
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
     await applyStep(step);
-    expect([await step.check(past, signal), told]).toEqual([{ kind: 'done' }, ['on']]);
+    expect([await step.check(past, signal), reported]).toEqual([{ kind: 'done' }, ['on']]);
   });
 });

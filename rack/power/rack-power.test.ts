@@ -19,7 +19,7 @@ let ran: string[];
 const ports = () => ({
   files,
   network: { interfaces: () => [], openUdp: () => Promise.reject(new Error('no Wake-on-LAN in this test')) },
-  askPinned: async ({ url, headers }: PinnedCall) => {
+  fetchPinned: async ({ url, headers }: PinnedCall) => {
     asked.push(`${url} ${Buffer.from(headers?.['authorization']?.split(' ')[1] ?? '', 'base64').toString()}`);
     return { status: 500, headers: {}, text: '' };
   },
@@ -43,10 +43,10 @@ describe('rackPower', () => {
   });
 
   it('prefers the process’s login, then the machine’s, then the default', async () => {
-    const keep = (password: string, ...machines: string[]) =>
+    const save = (password: string, ...machines: string[]) =>
       savePowerLogin(place, { login: { user: 'root', password }, machines }, files);
-    await keep('all');
-    await keep('own', 'other');
+    await save('all');
+    await save('own', 'other');
     const logins: [string, PowerLogin?][] = [['some'], ['other'], ['other', { user: 'me', password: 'now' }]];
     for (const [name, powerLogin] of logins) {
       const power = await rackPower({ ...place, ...(powerLogin && { powerLogin }) }, ports())({ ...bare, name, bmc });

@@ -16,7 +16,7 @@ import { type LoginStore, type PowerLogins, readPowerLogins } from './power-logi
 export interface PowerPorts {
   readonly files: Pick<Files, 'mode' | 'readText' | 'ensureOwn'>;
   readonly network: Pick<Network, 'interfaces' | 'openUdp'>;
-  readonly askPinned: FetchPinned;
+  readonly fetchPinned: FetchPinned;
   readonly runProgram: RunProgram;
 }
 
@@ -65,7 +65,7 @@ export function rackPower(place: PowerOptions, ports: PowerPorts) {
     const { address, certificate, through } = bmc;
     const ipmi = { address, port: (through === 'ipmi' ? bmc.port : undefined) ?? 623, login, by: `IPMI at ${address}` };
     const redfish = { address, port: bmc.port ?? 443, certificate, login, uuid, by: `Redfish at ${address}` };
-    const driver = through === 'ipmi' ? ipmiPower(ipmi, ports.runProgram) : redfishPower(redfish, ports.askPinned);
+    const driver = through === 'ipmi' ? ipmiPower(ipmi, ports.runProgram) : redfishPower(redfish, ports.fetchPinned);
     // Redfish has no serial console transport, but most Redfish BMCs also support IPMI.
     return { ...driver, followConsole: ipmiConsole(ipmi, ports.runProgram) };
   };

@@ -34,23 +34,23 @@ async function desk(flags: Partial<Approval> = {}, answer: 'yes' | 'no' = 'no') 
     sleep: (span: Millis) => time.sleep(span),
   };
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
-  const told: string[] = [];
+  const reported: string[] = [];
   const emit = (event: Event) => {
-    if (event.type === 'plan.doubted') told.push(event.reason);
+    if (event.type === 'plan.doubted') reported.push(event.reason);
   };
-  const asked: (readonly string[])[] = [];
-  const ask: Approval['ask'] = async (_plan, { needsTypedNames }) => {
-    asked.push(needsTypedNames);
+  const prompts: (readonly string[])[] = [];
+  const prompt: Approval['ask'] = async (_plan, { needsTypedNames }) => {
+    prompts.push(needsTypedNames);
     return answer;
   };
-  const approval: Approval = { yes: false, confirm: [], ask, ...flags };
+  const approval: Approval = { yes: false, confirm: [], ask: prompt, ...flags };
   return {
     approval,
     clock,
     setBack: (span: Millis) => void (behind = span),
     journal,
-    asked,
-    told,
+    asked: prompts,
+    told: reported,
     approve: (disks: typeof blank, plan = view, settings = {}) =>
       approvePlan(plan, disks, { memory: rackMemory(journal), approval, settings, clock, emit }),
   };
@@ -58,9 +58,9 @@ async function desk(flags: Partial<Approval> = {}, answer: 'yes' | 'no' = 'no') 
 
 describe('approvePlan', () => {
   it('prompts and records the approval with the disk and its contents', async () => {
-    const { approve, asked, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, journal } = await desk({}, 'yes');
     expect([...(await approve(blank))]).toEqual([['cp-1', 'serial S1']]);
-    expect(asked).toEqual([[]]);
+    expect(prompts).toEqual([[]]);
     expect(journal.entries[0]?.record).toMatchObject({ disks: { 'cp-1': 'serial S1' }, found: { 'cp-1': 'nothing' } });
   });
 
@@ -93,22 +93,22 @@ describe('approvePlan', () => {
     ['--yes with --confirm is enough', { yes: true, confirm: ['lab'] }, full, []],
     ['--confirm alone still prompts', { confirm: ['lab'] }, full, [[]]],
   ])('%s', async (_what, flags, disks, questions) => {
-    const { approve, asked } = await desk(flags, 'yes');
+    const { approve, asked: prompts } = await desk(flags, 'yes');
     await approve(disks);
-    expect(asked).toEqual(questions);
+    expect(prompts).toEqual(questions);
   });
 
   it('prompts again only if something about the approved disk has changed', async () => {
-    const { approve, asked } = await desk({}, 'yes');
+    const { approve, asked: prompts } = await desk({}, 'yes');
     await approve(blank);
     await approve(blank);
-    expect(asked).toHaveLength(1);
+    expect(prompts).toHaveLength(1);
     await approve(new Map([disk('cp-1', 'S2')]));
-    expect(asked).toHaveLength(2);
+    expect(prompts).toHaveLength(2);
     await approve(new Map([disk('cp-1', 'S2', 'lvm2-pv')]));
-    expect(asked).toEqual([[], [], ['cp-1']]);
+    expect(prompts).toEqual([[], [], ['cp-1']]);
     await approve(new Map([disk('cp-1', 'S2', 'lvm2-pv'), disk('cp-2', 'S3')]));
-    expect(asked).toHaveLength(4);
+    expect(prompts).toHaveLength(4);
   });
 
   it.each<[string, Partial<PlannedMachine>]>([
@@ -117,45 +117,45 @@ describe('approvePlan', () => {
     ['address', { address: '10.0.0.99' }],
     ['role', { role: 'worker' }],
   ])('prompts again for a machine with the same name and disk but a different %s', async (_what, other) => {
-    const { approve, asked } = await desk({}, 'yes');
+    const { approve, asked: prompts } = await desk({}, 'yes');
     await approve(full);
     await approve(full, { ...view, digest: 'e', machines: [{ ...planned, ...other }] });
-    expect(asked).toEqual([['cp-1'], ['cp-1']]);
+    expect(prompts).toEqual([['cp-1'], ['cp-1']]);
   });
 
   it.each<[string, JournalRecord]>([
     ['its install is permitted again', { type: 'step.permitted', step: 'install/cp-1', reason: 'cp-1 is reset' }],
     ['the machine is reset', { type: 'step.started', step: 'reset/cp-1' }],
   ])('prompts again for the same disk and contents once %s', async (_what, record) => {
-    const { approve, asked, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, journal } = await desk({}, 'yes');
     await approve(full);
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
     await journal.append({ type: 'step.confirmed', step: 'install/cp-1' });
     await journal.append(record);
     expect([...(await approve(full))]).toEqual([['cp-1', 'serial S1']]);
-    expect(asked).toEqual([['cp-1'], ['cp-1']]);
+    expect(prompts).toEqual([['cp-1'], ['cp-1']]);
   });
 
   it('prompts again with a warning if the certificate changed, even after the install started', async () => {
-    const { approve, asked, told, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, told: reported, journal } = await desk({}, 'yes');
     const shows = (fingerprint: string): PlanView => ({ ...view, machines: [{ ...planned, fingerprint }] });
     await approve(blank, shows('X'));
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
     await approve(new Map(), shows('X'));
-    expect(asked).toHaveLength(1);
+    expect(prompts).toHaveLength(1);
     await approve(new Map(), shows('Y'));
-    expect(asked).toHaveLength(2);
-    expect(told).toEqual([expect.stringMatching(/^cp-1 presented a different certificate/)]);
+    expect(prompts).toHaveLength(2);
+    expect(reported).toEqual([expect.stringMatching(/^cp-1 presented a different certificate/)]);
   });
 
   it('prompts without a warning for the certificate of a machine that replaces an installed one', async () => {
-    const { approve, asked, told, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, told: reported, journal } = await desk({}, 'yes');
     const shows = (fingerprint: string): PlanView => ({ ...view, machines: [{ ...planned, fingerprint }] });
     await approve(blank, shows('X'));
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
     await journal.append({ type: 'step.confirmed', step: 'install/cp-1' });
     await approve(blank, shows('Y'));
-    expect([asked.length, told]).toEqual([2, []]);
+    expect([prompts.length, reported]).toEqual([2, []]);
   });
 
   it('does not accept --yes as a certificate comparison for control planes', async () => {
@@ -171,45 +171,45 @@ describe('approvePlan', () => {
   });
 
   it('keeps an approval for a day, then prompts again with a warning', async () => {
-    const { approve, asked, told, clock } = await desk({}, 'yes');
+    const { approve, asked: prompts, told: reported, clock } = await desk({}, 'yes');
     await approve(blank);
     await clock.sleep(approvalTtl);
     await approve(blank);
-    expect([asked, told]).toEqual([[[]], []]);
+    expect([prompts, reported]).toEqual([[[]], []]);
     await clock.sleep(minutes(1));
     await approve(blank);
-    expect(asked).toEqual([[], []]);
-    expect(told).toEqual([expect.stringMatching(/^The disks of cp-1 were approved more than a day ago/)]);
+    expect(prompts).toEqual([[], []]);
+    expect(reported).toEqual([expect.stringMatching(/^The disks of cp-1 were approved more than a day ago/)]);
     await approve(blank);
-    expect(asked).toHaveLength(2);
+    expect(prompts).toHaveLength(2);
   });
 
   it('requires --confirm again for data loss approved more than a day ago', async () => {
     const confirm = ['lab'];
-    const { approve, asked, clock, journal } = await desk({ yes: true, confirm });
+    const { approve, asked: prompts, clock, journal } = await desk({ yes: true, confirm });
     await approve(full);
     await clock.sleep(minutes(25 * 60));
     const { length } = journal.entries;
     confirm.pop();
     await expect(approve(full)).rejects.toMatchObject({ code: 'installer/not-approved' });
-    expect([asked, journal.entries.length]).toEqual([[['cp-1']], length]);
+    expect([prompts, journal.entries.length]).toEqual([[['cp-1']], length]);
   });
 
   it('ignores an approval dated in the future', async () => {
-    const { approve, asked, journal, setBack } = await desk({}, 'yes');
+    const { approve, asked: prompts, journal, setBack } = await desk({}, 'yes');
     await approve(blank);
     setBack(minutes(60));
     await approve(blank);
-    expect([asked.length, journal.entries.length]).toEqual([2, 2]);
+    expect([prompts.length, journal.entries.length]).toEqual([2, 2]);
   });
 
   it('resumes a started install however old the approval is', async () => {
-    const { approve, asked, clock, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, clock, journal } = await desk({}, 'yes');
     await approve(blank);
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
     await clock.sleep(minutes(7 * 24 * 60));
     await approve(blank);
-    expect(asked).toHaveLength(1);
+    expect(prompts).toHaveLength(1);
   });
 
   it('returns the disk of a machine outside the plan only if its install has started', async () => {
@@ -220,11 +220,11 @@ describe('approvePlan', () => {
   });
 
   it('records the settings of the plan even without a prompt', async () => {
-    const { approve, asked, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, journal } = await desk({}, 'yes');
     await approve(full, view, { 'network.nameservers': '10.0.0.1' });
     await approve(full, view, { 'network.nameservers': '10.0.0.5' });
     await approve(full, view, { 'network.nameservers': '10.0.0.5' });
-    expect(asked).toHaveLength(1);
+    expect(prompts).toHaveLength(1);
     expect(journal.entries.map(({ record }) => record)).toMatchObject([
       { by: 'prompt', settings: { 'network.nameservers': '10.0.0.1' } },
       { by: 'an earlier run', disks: {}, settings: { 'network.nameservers': '10.0.0.5' } },
@@ -234,10 +234,10 @@ describe('approvePlan', () => {
   });
 
   it('does not prompt for data that an install in progress wrote to the approved disk', async () => {
-    const { approve, asked, journal } = await desk({}, 'yes');
+    const { approve, asked: prompts, journal } = await desk({}, 'yes');
     await approve(blank);
     await journal.append({ type: 'step.started', step: 'install/cp-1' });
     await approve(full);
-    expect(asked).toHaveLength(1);
+    expect(prompts).toHaveLength(1);
   });
 });

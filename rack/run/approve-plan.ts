@@ -119,10 +119,10 @@ export async function approvePlan(
       settings,
     });
   }
-  const begun = [...approved]
-    .filter(([name]) => memory.installOf(name).isBegun)
+  const started = [...approved]
+    .filter(([name]) => memory.installOf(name).wasStarted)
     .map(([name, { id }]) => [name, id] as const);
-  return new Map([...begun, ...[...disks].map(([name, { id }]) => [name, id] as const)]);
+  return new Map([...started, ...[...disks].map(([name, { id }]) => [name, id] as const)]);
 }
 
 const approvalExpiredWarning = (names: readonly string[]) =>

@@ -32,7 +32,7 @@ interface Case {
   readonly records?: readonly JournalRecord[];
 }
 
-function look({ entry = {}, trustedBecause, talos = {}, past = {}, records = [] }: Case) {
+function inspect({ entry = {}, trustedBecause, talos = {}, past = {}, records = [] }: Case) {
   const links = [{ name: 'eth0', mac, isUp: true, isPhysical: true }];
   const observation = { ...inMaintenance, address: '10.0.0.101', fingerprint: 'X', links, ...talos };
   const spec = {
@@ -61,22 +61,22 @@ describe('machine identity verification', () => {
     ['claimed', { records: [approval('prompt', 'Y')] }],
     ['claimed', { records: [approval('flags', 'X')] }],
   ])('is %s: %j', (kind, some) => {
-    expect(look(some).machine?.known?.kind).toBe(kind);
+    expect(inspect(some).machine?.known?.kind).toBe(kind);
   });
 });
 
 describe('certificates that need approval', () => {
   it('are the unapproved ones, with unverified control planes listed separately', () => {
-    expect(look({}).asks).toEqual({ fingerprints: { 'cp-1': 'X' }, changed: [], claimed: ['cp-1'] });
-    expect(look({ records: [approval('flags', 'X')] }).asks.fingerprints).toEqual({});
-    expect(look({ records: [approval('flags', 'Y')] }).asks).toMatchObject({ changed: ['cp-1'], claimed: ['cp-1'] });
-    expect(look({ trustedBecause: 'lab' }).asks.claimed).toEqual([]);
+    expect(inspect({}).asks).toEqual({ fingerprints: { 'cp-1': 'X' }, changed: [], claimed: ['cp-1'] });
+    expect(inspect({ records: [approval('flags', 'X')] }).asks.fingerprints).toEqual({});
+    expect(inspect({ records: [approval('flags', 'Y')] }).asks).toMatchObject({ changed: ['cp-1'], claimed: ['cp-1'] });
+    expect(inspect({ trustedBecause: 'lab' }).asks.claimed).toEqual([]);
   });
 
   it('include a machine that may not have received its config, and exclude machines that get none', () => {
-    const begun = { uncertain: true, memory: { bootMark: inMaintenance.bootMark } };
-    expect(look({ past: begun }).asks.claimed).toEqual(['cp-1']);
-    expect(look({ past: { ...begun, memory: { bootMark: 'before' } } }).asks.fingerprints).toEqual({});
-    expect(look({ past: { confirmed: true } }).machine).not.toHaveProperty('fingerprint');
+    const started = { uncertain: true, memory: { bootMark: inMaintenance.bootMark } };
+    expect(inspect({ past: started }).asks.claimed).toEqual(['cp-1']);
+    expect(inspect({ past: { ...started, memory: { bootMark: 'before' } } }).asks.fingerprints).toEqual({});
+    expect(inspect({ past: { confirmed: true } }).machine).not.toHaveProperty('fingerprint');
   });
 });

@@ -9,6 +9,6 @@ export function installedMachines(
 ): readonly MachineSpec[] {
   for (const name of named) ensureMachine(rackFile.spec, name);
   return rackFile.spec.machines.filter(({ name }) =>
-    named.length === 0 ? memory.installOf(name).isBegun : named.includes(name),
+    named.length === 0 ? memory.installOf(name).wasStarted : named.includes(name),
   );
 }

@@ -52,12 +52,12 @@ export interface RackPorts extends CachePorts {
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
-  readonly askHttp: FetchHttp;
+  readonly fetchHttp: FetchHttp;
   readonly knockUdp: ProbeUdp;
   readonly openHttp: OpenHttp;
   readonly findAwsCredentials?: FindAwsCredentials;
   readonly runProgram: RunProgram;
-  readonly askPinned: FetchPinned;
+  readonly fetchPinned: FetchPinned;
   /** The local host. */
   readonly host: HostClock;
 }
@@ -79,7 +79,7 @@ export interface RackOptions {
   /** S3 credentials for the backup bucket that were passed to this process. */
   readonly bucketLogin?: BucketCredentials;
   /** Addresses and ranges to search for machines, in addition to those that network-boot. */
-  readonly looking?: { readonly addresses: readonly string[]; readonly scan?: readonly string[] };
+  readonly search?: { readonly addresses: readonly string[]; readonly scan?: readonly string[] };
   /** How long machines that are not in the rack file are also offered Talos. */
   readonly discoverFor?: Millis;
   /**
@@ -102,7 +102,7 @@ export interface RackOptions {
   /** Gates that the operator overrides, with reasons. */
   readonly gateOverrides?: GateOverrides;
   /** Called with each plan before the prompt. It saves the plan, or throws a fault if it differs from the saved one. */
-  readonly judgePlan?: (plan: PlanView) => Promise<void>;
+  readonly validatePlan?: (plan: PlanView) => Promise<void>;
   readonly emit: Emit;
   /** Interrupts this run, like Ctrl-C. Omitted if the run cannot be aborted from another terminal. */
   readonly leave?: () => void;
@@ -128,7 +128,7 @@ export interface OpenRack {
   /** Clients for the cluster, once it exists. */
   readonly cluster: ClusterAccess;
   /** The read cache, for bulk reads that no effect depends on. */
-  readonly glance: ReadCache;
+  readonly readCache: ReadCache;
   /** The cluster lock, for operations that take machines down. */
   readonly claim: ClusterLock;
   /** Control requests from other terminals. */
@@ -188,20 +188,20 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     remember: (machine) => inventory.note(machine),
     forget: (machine) => inventory.forget(machine),
     isOpenToAll: options.discoverFor !== undefined,
-    addresses: options.looking?.addresses ?? [],
-    ...(options.looking?.scan === undefined ? {} : { scan: scanOf(options.looking.scan) }),
+    addresses: options.search?.addresses ?? [],
+    ...(options.search?.scan === undefined ? {} : { scan: scanOf(options.search.scan) }),
     ...(nearby.length === 0 ? {} : { nearby: scanOf(nearby) }),
   });
   for (const fact of inventory.facts) watch.observe(fact);
   const accessFiles = accessFilesOf(spec, directory);
-  const glance = new ReadCache(clock);
+  const readCache = new ReadCache(clock);
   const issueKubeconfig = temporaryKubeconfig(spec, secrets, ports);
   // An install writes the kubeconfig, but a cluster that was found running may have none on this computer.
   const fallback = async () => (wasClusterFound(journal) ? issueKubeconfig() : undefined);
-  const cluster = glance.cluster(
-    clusterAccess({ spec, secrets, accessFiles, files: glance.files(files), fallback, pool }),
+  const cluster = readCache.cluster(
+    clusterAccess({ spec, secrets, accessFiles, files: readCache.files(files), fallback, pool }),
   );
-  const orders = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
+  const requests = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
   const { name = 'unknown host', processes } = ports.host;
   const claim = clusterLock({
@@ -236,12 +236,12 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     journal,
     memory,
     secrets,
-    watch: { ...watch, look: glance.machines(watch.look) },
-    glance,
+    watch: { ...watch, look: readCache.machines(watch.look) },
+    readCache,
     accessFiles,
     cluster,
     claim,
-    orders,
+    orders: requests,
     consoles,
     async power(entry) {
       const seen = resolveMachine(entry, spec, watch.rack());
@@ -261,7 +261,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     // The inventory holds only hints, so a failed flush does not change the outcome of the run.
     async close() {
       const kept = inventory.flush().catch(() => undefined);
-      await Promise.all([kept, claim.release(), orders.close(), consoles.close()]);
+      await Promise.all([kept, claim.release(), requests.close(), consoles.close()]);
       pool.close();
     },
   };

@@ -21,12 +21,12 @@ async function desk(more: Partial<Proposal<string>> = {}, readOnly = false) {
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
   const [pause, stop] = [new AbortController(), new AbortController()];
-  const told: string[] = [];
-  const emit = (event: Event) => void told.push(event.type);
+  const reported: string[] = [];
+  const emit = (event: Event) => void reported.push(event.type);
   const signals = { pause: pause.signal, stop: stop.signal };
   const rack = {
     journal,
-    glance: new ReadCache(clock),
+    readCache: new ReadCache(clock),
     orders: { standing: () => ({ locked: new Map() }), now: async () => ({ locked: new Map() }) },
     ports: { clock },
     options: { emit, readOnly, rackFile: { spec: { name: 'lab' } }, ...signals },
@@ -34,37 +34,37 @@ async function desk(more: Partial<Proposal<string>> = {}, readOnly = false) {
   } as unknown as OpenRack;
   const step = (id: string, by: string, machine: string): Step => ({
     ...{ id, title: id, machine, after: [], timeout: minutes(1) },
-    check: async () => (told.includes(`${id} by ${by}`) ? done : todo('to do')),
-    apply: async () => void told.push(`${id} by ${by}`),
+    check: async () => (reported.includes(`${id} by ${by}`) ? done : todo('to do')),
+    apply: async () => void reported.push(`${id} by ${by}`),
   });
   const held = { name: 'cp-9', blockedBy: ['cpu'] };
   const proposal: Proposal<string> = {
     view: { rack: 'lab', digest: 'd', machines: [held], steps: [{}] } as unknown as PlanView,
-    ensureReady: async () => void told.push('ready'),
-    ask: async () => (told.push('asked'), 'prompt'),
+    ensureReady: async () => void reported.push('ready'),
+    ask: async () => (reported.push('asked'), 'prompt'),
     assumed: 'a dry run',
     plan: (by) => [step('wipe', by, 'cp-1')],
     done: 'wiped',
     ...more,
   };
   const { work } = operate({ steps: async () => [], propose: async () => proposal });
-  return { run: () => work(rack), told, pause, step, journal };
+  return { run: () => work(rack), told: reported, pause, step, journal };
 }
 
 describe('operate', () => {
   it('shows the plan, checks for blockers, prompts, and runs with the answer', async () => {
-    const { run, told } = await desk();
+    const { run, told: reported } = await desk();
     expect(await run()).toEqual({ kind: 'done', what: 'wiped' });
-    expect(told).toEqual([
+    expect(reported).toEqual([
       ...['plan.proposed', 'ready', 'asked', 'plan.approved'],
       ...['step.started', 'wipe by prompt', 'step.done'],
     ]);
   });
 
   it('counts pending steps in a dry run, without prompting or applying', async () => {
-    const { run, told, journal } = await desk({}, true);
+    const { run, told: reported, journal } = await desk({}, true);
     expect(await run()).toEqual({ kind: 'shown', steps: 1 });
-    expect([told, journal.entries]).toEqual([['plan.proposed', 'ready'], []]);
+    expect([reported, journal.entries]).toEqual([['plan.proposed', 'ready'], []]);
   });
 
   it('fails a dry run on a step fault, unless a check already blocks that machine', async () => {

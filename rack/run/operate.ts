@@ -59,7 +59,7 @@ export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>):
   const plan = async (yes: Yes) =>
     withPauseAndLockGate(overrideGates(withHooks(await proposal.plan(yes), rack), gateOverrides), rack.orders);
   emit({ type: 'plan.proposed', plan: view });
-  await rack.options.judgePlan?.(view);
+  await rack.options.validatePlan?.(view);
   if (view.steps.length === 0) return { kind: 'shown', steps: 0 };
   const early = await ensureReady?.();
   if (early !== undefined) return early;

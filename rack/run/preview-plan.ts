@@ -4,11 +4,11 @@ import type { OpenRack } from './open-rack.ts';
 
 /** Runs a read-only pass over a plan with the read cache, and emits `plan.progress` if it is slow. */
 export function previewPlan<T>(
-  { glance, options, ports }: OpenRack,
+  { readCache, options, ports }: OpenRack,
   preview: (onProgress: OnProgress) => Promise<T>,
 ): Promise<T> {
   const show = (progress?: Progress) => {
     if (progress !== undefined) options.emit({ type: 'plan.progress', ...progress });
   };
-  return glance.during(() => trackProgress(preview, { clock: ports.clock, every: seconds(5), show }));
+  return readCache.during(() => trackProgress(preview, { clock: ports.clock, every: seconds(5), show }));
 }

@@ -20,7 +20,7 @@ export function disksToWrite(spec: RackSpec, rack: Rack, memory: Pick<RackMemory
     const resolution = resolveMachine(entry, spec, rack);
     if (resolution.kind !== 'found' || resolution.machine.talos?.mode !== 'maintenance') continue;
     // A started install is repeated only if it had no effect, and then its disk is already approved.
-    if (memory.installOf(entry.name).isBegun) continue;
+    if (memory.installOf(entry.name).wasStarted) continue;
     const choice = resolveDisk(entry.disk, resolution.machine.talos.disks);
     if (choice.kind === 'one') disks.set(entry.name, { disk: choice.disk, id: choice.id });
   }

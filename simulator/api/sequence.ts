@@ -104,13 +104,13 @@ export class Sequence {
   #tellPhase(action: 'START' | 'STOP'): void {
     if (this.#open === undefined) return;
     const [phase, ...tasks] = this.#open;
-    const tellTasks = () => {
+    const emitTasks = () => {
       for (const task of tasks) {
         this.#events.publish(TaskEventSchema, { task, action: TaskAction[action] }, this.#actorId);
       }
     };
-    if (action === 'STOP') tellTasks();
+    if (action === 'STOP') emitTasks();
     this.#events.publish(PhaseEventSchema, { phase, action: PhaseAction[action] }, this.#actorId);
-    if (action === 'START') tellTasks();
+    if (action === 'START') emitTasks();
   }
 }

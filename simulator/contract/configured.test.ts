@@ -17,12 +17,12 @@ afterEach(async () => {
   await lone.close();
 });
 
-function ask({ call, with: wish = {}, of = '' }: RecordedCall): Promise<unknown> {
+function call({ call, with: request = {}, of = '' }: RecordedCall): Promise<unknown> {
   if (call === 'wipeDevices') return client.wipeDevices([{ name: of }]);
   if (call === 'removeVolumeGroup') return client.removeVolumeGroup(of);
   if (call === 'listFiles') return Array.fromAsync(client.listFiles({ root: of }));
   if (call === 'time') return client.time();
-  return client[call as 'lifecycleInstall'](wish as Parameters<TalosClient['lifecycleInstall']>[0]);
+  return client[call as 'lifecycleInstall'](request as Parameters<TalosClient['lifecycleInstall']>[0]);
 }
 
 it('a running control plane matches the "configured" recording', async () => {
@@ -30,16 +30,16 @@ it('a running control plane matches the "configured" recording', async () => {
   await client.bootstrap();
   while (lone.node.services.get('etcd')?.healthy !== true) await lone.node.host.clock.sleep(millis(100));
   for (const row of await recordedCalls('configured')) {
-    expect([row.call, row.of, await liveOutcome(ask(row), row)]).toEqual([row.call, row.of, outcomeOf(row)]);
+    expect([row.call, row.of, await liveOutcome(call(row), row)]).toEqual([row.call, row.of, outcomeOf(row)]);
   }
 });
 
 it('a dry run matches the "dry-run" recording', async () => {
   const text = await readFile(new URL('../../test/recorded/talos/calls/dry-run.yaml', import.meta.url), 'utf8');
   const config = lone.config.replace(/^bootTimeout: .*$/m, '$&\nntp:\n    servers:\n        - 10.99.0.1');
-  const told = await client.applyConfiguration({ config, mode: 'AUTO', dryRun: true });
+  const applied = await client.applyConfiguration({ config, mode: 'AUTO', dryRun: true });
   // The configs differ in length.
-  const details = told.details.replace(/^@@ -\d+,6 \+\d+,9 @@$/m, '@@ -119,6 +119,9 @@');
-  expect({ ...told, details }).toEqual(parse(text));
+  const details = applied.details.replace(/^@@ -\d+,6 \+\d+,9 @@$/m, '@@ -119,6 +119,9 @@');
+  expect({ ...applied, details }).toEqual(parse(text));
   expect(lone.node.config?.text).toBe(lone.config);
 });

@@ -27,8 +27,12 @@ describe('simulated etcd compared with recordings of a real node', () => {
   const clusterOf = ({ node }: LoneNode) => node.host.fabric.etcd.clusters[0]!;
 
   /** A call counts as hanging when it misses this deadline, which the slowest simulated response meets. */
-  const ask = (client: TalosClient, { call, with: wish, fault }: RecordedCall, memberId: bigint): Promise<unknown> => {
-    const options = { ...wish, ...(fault === 'talos/unreachable' ? { deadline: millis(400) } : {}) };
+  const call = (
+    client: TalosClient,
+    { call, with: request, fault }: RecordedCall,
+    memberId: bigint,
+  ): Promise<unknown> => {
+    const options = { ...request, ...(fault === 'talos/unreachable' ? { deadline: millis(400) } : {}) };
     if (call === 'etcdRemoveMember') return client.etcdRemoveMember(memberId, options);
     if (call === 'etcdSnapshot') {
       return Array.fromAsync(client.etcdSnapshot(options)).then((pieces) => Buffer.concat(pieces).length);
@@ -42,7 +46,7 @@ describe('simulated etcd compared with recordings of a real node', () => {
   ])('matches the $recording recording', async ({ recording, patch }) => {
     const { client } = await start((config) => withoutKubernetes(patch(config)));
     for (const row of await recordedCalls(recording)) {
-      expect([row.call, await liveOutcome(ask(client, row, 1n), row)]).toEqual([row.call, outcomeOf(row)]);
+      expect([row.call, await liveOutcome(call(client, row, 1n), row)]).toEqual([row.call, outcomeOf(row)]);
     }
   });
 
@@ -71,7 +75,7 @@ describe('simulated etcd compared with recordings of a real node', () => {
     const { lone, client } = await start((config) => withoutKubernetes(etcdOnVip(config)));
     const paused = clusterOf(lone).add('cp-2', '127.106.2.12', false);
     const rows = await recordedCalls('etcd-quorum-lost');
-    const outcomes = await Promise.all(rows.map((row) => liveOutcome(ask(client, row, paused.id), row)));
+    const outcomes = await Promise.all(rows.map((row) => liveOutcome(call(client, row, paused.id), row)));
     expect(outcomes).toEqual(rows.map(outcomeOf));
   });
 });

@@ -10,13 +10,13 @@ import type { TalosNode } from '../node/talos-node.ts';
 
 /** Formats an event as the recordings do (`sequence boot START`), skipping other event types. */
 function lineOf(event: Event): string[] {
-  const told = decodeEvent(event, { at: 'the lab', call: 'Events' });
-  if (told?.type === 'sequence') return [`sequence ${told.sequence} ${told.action}`];
-  if (told?.type === 'phase') return [`phase ${told.phase} ${told.action}`];
-  return told?.type === 'task' ? [`task ${told.task} ${told.action}`] : [];
+  const decoded = decodeEvent(event, { at: 'the lab', call: 'Events' });
+  if (decoded?.type === 'sequence') return [`sequence ${decoded.sequence} ${decoded.action}`];
+  if (decoded?.type === 'phase') return [`phase ${decoded.phase} ${decoded.action}`];
+  return decoded?.type === 'task' ? [`task ${decoded.task} ${decoded.action}`] : [];
 }
 
-async function told({ events }: TalosNode): Promise<string[]> {
+async function decoded({ events }: TalosNode): Promise<string[]> {
   const queue = new MessageQueue<Event>();
   events.follow({ tailEvents: -1, tailId: '', tailSeconds: 0, withActorId: '' }, queue)();
   queue.close();
@@ -52,7 +52,7 @@ describe('simulated events compared with recordings of a real node', () => {
     await client.applyConfiguration({ config: lone.config, mode: 'AUTO' });
     client.close();
     await next;
-    expect(inOrder(await told(node))).toEqual(await recorded('install'));
+    expect(inOrder(await decoded(node))).toEqual(await recorded('install'));
   });
 
   it('follow the recorded order during a boot from disk and a reboot', async () => {
@@ -65,6 +65,6 @@ describe('simulated events compared with recordings of a real node', () => {
     await client.reboot();
     client.close();
     await next;
-    expect(inOrder(await told(node))).toEqual(await recorded('boot', 'reboot'));
+    expect(inOrder(await decoded(node))).toEqual(await recorded('boot', 'reboot'));
   });
 });

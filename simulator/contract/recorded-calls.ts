@@ -32,9 +32,9 @@ export const outcomeOf = ({ answer, bytes, fault, says = '' }: RecordedCall): ob
     : { fault, says: says.replaceAll(/\d{6,}/g, 'ID') };
 
 /** The same for a live call. The fault message only has to contain the recorded `says`. */
-export async function liveOutcome(asked: Promise<unknown>, { says = '' }: RecordedCall): Promise<object> {
+export async function liveOutcome(pending: Promise<unknown>, { says = '' }: RecordedCall): Promise<object> {
   try {
-    return { answer: typeof (await asked) === 'number' ? await asked : shapeOf(await asked) };
+    return { answer: typeof (await pending) === 'number' ? await pending : shapeOf(await pending) };
   } catch (thrown) {
     if (!(thrown instanceof Fault)) throw thrown;
     const wanted = says.replaceAll(/\d{6,}/g, 'ID');

@@ -21,8 +21,8 @@ const disks = [
   disk('sda', { serial: 'B1', transport: 'sata', rotational: true }),
 ];
 const find = (install: Parameters<typeof parseInstallDisk>[0]) => {
-  const wish = parseInstallDisk(install);
-  return 'problem' in wish ? wish.problem : matchDisk(wish, disks)?.hardware.name;
+  const selector = parseInstallDisk(install);
+  return 'problem' in selector ? selector.problem : matchDisk(selector, disks)?.hardware.name;
 };
 
 describe('the install disk', () => {

@@ -33,9 +33,9 @@ describe('simulated etcd', () => {
   it('replaces an earlier member of the same name', () => {
     const { cluster } = started();
     const old = cluster.addLearner('cp-2', '10.0.0.2')!;
-    const anew = cluster.addLearner('cp-2', '10.0.0.22')!;
+    const rejoined = cluster.addLearner('cp-2', '10.0.0.22')!;
     expect([...cluster.members.keys()]).not.toContain(old.id);
-    expect(anew.id).not.toBe(old.id);
+    expect(rejoined.id).not.toBe(old.id);
   });
 
   it('becomes two clusters when it is bootstrapped twice', () => {

@@ -38,7 +38,8 @@ const configMap = (name: string, data: Record<string, string>, labels?: Record<s
 });
 const apply = (object: KubeObject, manager: string, force?: boolean) =>
   api().patch(structuredClone(object), undefined, undefined, manager, force, PatchStrategy.ServerSideApply);
-const codeOf = async (asked: Promise<unknown>) => asked.then(() => 200).catch((thrown: unknown) => dig(thrown, 'code'));
+const codeOf = async (pending: Promise<unknown>) =>
+  pending.then(() => 200).catch((thrown: unknown) => dig(thrown, 'code'));
 
 interface Seen {
   readonly type: string;
@@ -150,10 +151,10 @@ describe('serveKube with the client library', () => {
   it('requires a namespace to exist, and deletes its contents with it', async () => {
     const inside = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'room' } };
     expect(await codeOf(api().create(inside))).toBe(404);
-    const room = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'room' } };
-    await api().create(room);
+    const namespaceObject = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'room' } };
+    await api().create(namespaceObject);
     await api().create(inside);
-    await api().delete(room);
+    await api().delete(namespaceObject);
     expect(store.find('v1', 'ConfigMap', 'a', 'room')).toBeUndefined();
   });
 

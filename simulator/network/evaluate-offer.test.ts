@@ -14,7 +14,7 @@ const option = {
   url: [67, Buffer.from('http://10.0.0.2:8080/uki.efi')],
 } satisfies Record<string, DhcpOption>;
 
-const judge = (
+const evaluate = (
   options: DhcpOption[],
   more: Partial<DhcpMessage> & { transport?: 'http' | 'tftp'; sizeBytes?: number } = {},
 ) =>
@@ -43,17 +43,17 @@ describe('evaluateOffer', () => {
 
   it('uses the boot file of a proxy offer with the skip-discovery bit', () => {
     const taken = { kind: 'file', server: '10.0.0.2', file: 'uki.efi' };
-    expect(judge([type, server, pxe, skip, file])).toEqual(taken);
-    expect(judge([type, server, pxe, skip], { file: 'uki.efi' })).toEqual(taken);
-    expect(judge([type, server, pxe, skip, file], { siaddr: '10.0.0.3' })).toMatchObject({ server: '10.0.0.3' });
+    expect(evaluate([type, server, pxe, skip, file])).toEqual(taken);
+    expect(evaluate([type, server, pxe, skip], { file: 'uki.efi' })).toEqual(taken);
+    expect(evaluate([type, server, pxe, skip, file], { siaddr: '10.0.0.3' })).toMatchObject({ server: '10.0.0.3' });
   });
 
   it('queries port 4011 when option 43 is absent', () => {
-    expect(judge([type, server, pxe, file])).toEqual({ kind: 'ask-4011', server: '10.0.0.2' });
+    expect(evaluate([type, server, pxe, file])).toEqual({ kind: 'ask-4011', server: '10.0.0.2' });
   });
 
   it('gives up when an announced boot menu is missing', () => {
-    expect(judge([type, server, pxe, [43, Uint8Array.of(6, 1, 3, 255)], file]).kind).toBe('cancelled');
+    expect(evaluate([type, server, pxe, [43, Uint8Array.of(6, 1, 3, 255)], file]).kind).toBe('cancelled');
   });
 
   it.each([
@@ -62,26 +62,26 @@ describe('evaluateOffer', () => {
     ['no vendor class', [type, server, skip, file]],
     ['the vendor class of HTTP boot', [type, server, http, skip, file]],
   ])('ignores a reply with %s', (_, options) => {
-    expect(judge(options).kind).toBe('ignored');
+    expect(evaluate(options).kind).toBe('ignored');
   });
 
   it('ignores replies for other clients and oversized replies', () => {
-    expect(judge([type, server, pxe, skip, file], { xid: 8 }).kind).toBe('ignored');
-    expect(judge([type, server, pxe, skip, file], { sizeBytes: 1473 }).kind).toBe('ignored');
+    expect(evaluate([type, server, pxe, skip, file], { xid: 8 }).kind).toBe('ignored');
+    expect(evaluate([type, server, pxe, skip, file], { sizeBytes: 1473 }).kind).toBe('ignored');
   });
 
   it('boots over HTTP only from an http URL with a literal address', () => {
-    expect(judge([type, server, http, url], { transport: 'http' })).toEqual({
+    expect(evaluate([type, server, http, url], { transport: 'http' })).toEqual({
       kind: 'url',
       url: 'http://10.0.0.2:8080/uki.efi',
     });
     for (const text of ['https://10.0.0.2/a', 'http://boot.lan/a', 'uki.efi']) {
-      expect(judge([type, server, http, [67, Buffer.from(text)]], { transport: 'http' }).kind).toBe('ignored');
+      expect(evaluate([type, server, http, [67, Buffer.from(text)]], { transport: 'http' }).kind).toBe('ignored');
     }
   });
 
   it('accepts an address offer', () => {
-    expect(judge([type, server], { yiaddr: '10.0.0.77' })).toEqual({
+    expect(evaluate([type, server], { yiaddr: '10.0.0.77' })).toEqual({
       kind: 'address',
       address: '10.0.0.77',
       server: '10.0.0.2',
@@ -91,11 +91,11 @@ describe('evaluateOffer', () => {
   it('accepts an address and a boot file from one offer', () => {
     const { type, server, pxe, skip, file, http, url } = option;
     const yiaddr = '10.0.0.77';
-    expect(judge([type, server, pxe, skip, file], { yiaddr })).toEqual({
+    expect(evaluate([type, server, pxe, skip, file], { yiaddr })).toEqual({
       ...{ kind: 'address', address: yiaddr, server: '10.0.0.2' },
       boot: { kind: 'file', server: '10.0.0.2', file: 'uki.efi' },
     });
-    expect(judge([type, server, http, url], { yiaddr, transport: 'http' })).toMatchObject({
+    expect(evaluate([type, server, http, url], { yiaddr, transport: 'http' })).toMatchObject({
       boot: { kind: 'url', url: 'http://10.0.0.2:8080/uki.efi' },
     });
   });

@@ -40,14 +40,14 @@ async function transfer(
     inbox.put({ bytes: Buffer.from(bytes), from }),
   );
   try {
-    const ask = request(file, requestedOptions);
+    const readRequest = request(file, requestedOptions);
     let peer: Endpoint | undefined;
     let granted = { blksize: 512, windowsize: 1 };
     let next = 1;
     let received = 0;
     let inWindow = 0;
     let timeouts = 0;
-    let last = () => socket.send(ask, { address: server, port: 69 });
+    let last = () => socket.send(readRequest, { address: server, port: 69 });
     last();
     while (!signal.aborted) {
       const datagram = await inbox.take(pace.tftpTimeout);

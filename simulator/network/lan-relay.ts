@@ -93,16 +93,16 @@ export async function connectToLan(place: LanPortOptions): Promise<LanPort> {
 }
 
 /** The reply of the LAN's own DHCP server: an address for every client, without boot options. */
-function leaseFor(asked: DhcpMessage, place: LanPortOptions): DhcpMessage | undefined {
+function leaseFor(clientMessage: DhcpMessage, place: LanPortOptions): DhcpMessage | undefined {
   if (place.lan.givesAddresses === false) return undefined;
-  const type = optionOf(asked, 53)?.[0];
-  const chosen = optionOf(asked, 54);
+  const type = optionOf(clientMessage, 53)?.[0];
+  const chosen = optionOf(clientMessage, 54);
   const isForUs = chosen !== undefined && ipv4Text(chosen) === place.lan.dhcpServer;
   if (type !== discover && !(type === request && isForUs)) return undefined;
   const mask = new Uint8Array(4);
   new DataView(mask.buffer).setUint32(0, (2 ** 32 - 2 ** (32 - place.lan.prefixLength)) >>> 0);
   return {
-    ...asked,
+    ...clientMessage,
     op: 2,
     yiaddr: place.leasedAddress,
     file: '',

@@ -24,15 +24,15 @@ const listen = async (onMessage: (bytes: Uint8Array, from: Endpoint, reply: (byt
   return socket.port;
 };
 
-const answer = (asked: DhcpMessage, type: number, options: DhcpOption[]) =>
+const answer = (request: DhcpMessage, type: number, options: DhcpOption[]) =>
   writeDhcp({
-    ...asked,
+    ...request,
     op: 2,
     options: [
       [53, Uint8Array.of(type)],
       ...options,
       [60, Buffer.from('PXEClient')],
-      ...asked.options.filter(([code]) => code === 82),
+      ...request.options.filter(([code]) => code === 82),
     ],
   });
 
@@ -89,9 +89,9 @@ describe('the simulated firmware', () => {
   it('ignores a boot server that omits its server identifier', async () => {
     let requests = 0;
     const dhcpPort = await listen((bytes, _, reply) => {
-      const asked = readDhcp(bytes)!;
-      if (optionOf(asked, 53)?.[0] === 3) requests += 1;
-      reply(answer(asked, 2, [[67, Buffer.from('uki.efi\0')]]));
+      const request = readDhcp(bytes)!;
+      if (optionOf(request, 53)?.[0] === 3) requests += 1;
+      reply(answer(request, 2, [[67, Buffer.from('uki.efi\0')]]));
     });
     expect(await boot({ dhcpPort })).toBe(false);
     expect(requests).toBe(0);

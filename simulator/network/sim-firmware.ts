@@ -62,7 +62,7 @@ export async function bootFromNetwork(world: FirmwareDeps): Promise<boolean> {
 
   async function discover() {
     for (const wait of pace.discoverBackoff) {
-      const begun = clock.monotonic();
+      const startedAt = clock.monotonic();
       const xid = newXid();
       lan.broadcast(buildRequest(xid, 1, []));
       const heard = await replies.collect(pace.offerWindow, () => false);
@@ -74,7 +74,7 @@ export async function bootFromNetwork(world: FirmwareDeps): Promise<boolean> {
         lease?.boot;
       if (boot?.kind === 'cancelled') return undefined;
       if (lease !== undefined && boot !== undefined) return { address: lease.address, server: lease.server, boot };
-      const rest = millis(Math.max(0, begun + wait - clock.monotonic()));
+      const rest = millis(Math.max(0, startedAt + wait - clock.monotonic()));
       if (!(await sleepUnlessAborted(rest, clock, signal))) return undefined;
     }
     return undefined;
@@ -90,8 +90,8 @@ export async function bootFromNetwork(world: FirmwareDeps): Promise<boolean> {
         ]),
       );
       const isAck = (reply: Reply) => {
-        const judged = evaluate(reply, xid, 5);
-        return judged.kind === 'address' && judged.server === server;
+        const verdict = evaluate(reply, xid, 5);
+        return verdict.kind === 'address' && verdict.server === server;
       };
       if ((await replies.collect(wait, isAck)).some(isAck)) return true;
     }

@@ -27,19 +27,19 @@ export async function openUdpSocket(
   socket.on('error', () => undefined);
   socket.on('message', (bytes, from) => onMessage(bytes, { address: from.address, port: from.port }));
 
-  let onTheWay = 0;
+  let inProgress = 0;
   let isClosing = false;
   const closed = Promise.withResolvers<undefined>();
   const finish = () => {
-    if (isClosing && onTheWay === 0) socket.close(() => closed.resolve(undefined));
+    if (isClosing && inProgress === 0) socket.close(() => closed.resolve(undefined));
   };
   return {
     port: socket.address().port,
     send(bytes, to) {
       if (isClosing) return;
-      onTheWay += 1;
+      inProgress += 1;
       socket.send(bytes, to.port, to.address, () => {
-        onTheWay -= 1;
+        inProgress -= 1;
         finish();
       });
     },

@@ -12,7 +12,7 @@ export async function leaseAddress(world: FirmwareDeps): Promise<string | undefi
   const { timeoutClock, machine, random, signal } = world;
   const replies = new Inbox<DhcpMessage>(timeoutClock, signal);
   const lan = await world.plug((message) => replies.put(message));
-  const ask = async (xid: number, type: number, expected: number, more: readonly DhcpOption[]) => {
+  const sendRequest = async (xid: number, type: number, expected: number, more: readonly DhcpOption[]) => {
     const isAnswer = (reply: DhcpMessage) => isLease(reply, xid, expected);
     for (let wait: Millis = pace.requestBackoff[0]; !signal.aborted; wait = millis(wait * 1.5)) {
       replies.clear();
@@ -24,10 +24,10 @@ export async function leaseAddress(world: FirmwareDeps): Promise<string | undefi
   };
   try {
     const xid = new DataView(random.bytes(4).buffer).getUint32(0);
-    const offer = await ask(xid, 1, 2, []);
+    const offer = await sendRequest(xid, 1, 2, []);
     const server = offer === undefined ? undefined : optionOf(offer, 54);
     if (offer === undefined || server === undefined) return undefined;
-    const leased = await ask(xid, 3, 5, [
+    const leased = await sendRequest(xid, 3, 5, [
       [50, ipv4Bytes(offer.yiaddr)],
       [54, server],
     ]);

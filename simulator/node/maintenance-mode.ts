@@ -96,8 +96,8 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
       node.meta = target.install?.meta;
       return await fail('task "upgrade" failed: exit code 1');
     }
-    const isKept = !host.strikes('back-in-maintenance') && !node.isOnTrial;
-    target.writeTalos(version, isKept ? config.text : undefined, schematicOf(image));
+    const isRetained = !host.strikes('back-in-maintenance') && !node.isOnTrial;
+    target.writeTalos(version, isRetained ? config.text : undefined, schematicOf(image));
     sequence.go(phases.installed);
     node.change({ stage: 'rebooting' });
     return (await sleepUnlessAborted(random.around(pace.shutdown), clock, signal)) ? 'kexec' : 'off';

@@ -11,9 +11,9 @@ const nothing: EventsFilter = { tailEvents: 0, tailId: '', tailSeconds: 0, withA
 function started() {
   const events = new NodeEvents({ clock: new VirtualClock(), random: seededRandom('events') });
   /** The IDs of the replayed events, without the initial empty event. */
-  const tail = async (wish: Partial<EventsFilter>) => {
+  const tail = async (filter: Partial<EventsFilter>) => {
     const queue = new MessageQueue<Event>();
-    events.follow({ ...nothing, ...wish }, queue)();
+    events.follow({ ...nothing, ...filter }, queue)();
     queue.close();
     const [hello, ...rest] = await Array.fromAsync(queue);
     expect(hello?.data?.typeUrl).toBe('');

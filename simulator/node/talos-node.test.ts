@@ -22,9 +22,9 @@ describe('a simulated Talos node', () => {
   });
 
   const start = async (
-    wish: Omit<Parameters<typeof startLoneNode>[0], 'net' | 'talosVersion'> & { talosVersion?: string },
+    options: Omit<Parameters<typeof startLoneNode>[0], 'net' | 'talosVersion'> & { talosVersion?: string },
   ) => {
-    const lone = await startLoneNode({ net: 105, talosVersion: 'v1.13.9', ...wish });
+    const lone = await startLoneNode({ net: 105, talosVersion: 'v1.13.9', ...options });
     open.push(lone);
     return lone;
   };
@@ -207,10 +207,10 @@ describe('a simulated Talos node', () => {
     const cut = lone.config.replace('up: true', 'up: false');
     expect(cut).not.toBe(lone.config);
     // The response may be lost too.
-    const asked = client.applyConfiguration({ config: cut, mode: 'TRY' }).catch(() => undefined);
+    const pending = client.applyConfiguration({ config: cut, mode: 'TRY' }).catch(() => undefined);
     while (!lone.node.isCutOff) await lone.node.linkChanged;
     await lone.node.linkChanged;
-    await Promise.all([asked, lone.served()]);
+    await Promise.all([pending, lone.served()]);
     expect([lone.node.config?.text, lone.node.kept, lone.disks[0]?.install?.config]).toEqual([
       lone.config,
       undefined,

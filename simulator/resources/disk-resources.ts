@@ -59,7 +59,7 @@ function blockDevices(disk: SimDisk): NodeResource[] {
 /** The discovered volumes of a disk and its partitions. An empty disk is listed too. */
 function volumes(disk: SimDisk): NodeResource[] {
   const { hardware } = disk;
-  const whole = disk.signatures.find((signature) => signature.partition === 0);
+  const wholeDisk = disk.signatures.find((signature) => signature.partition === 0);
   const volume = (id: string, spec: object) =>
     resource('runtime', 'DiscoveredVolumes.block.talos.dev', id, {
       dev_path: `/dev/${id}`,
@@ -74,7 +74,7 @@ function volumes(disk: SimDisk): NodeResource[] {
       offset: 0,
       size: hardware.sizeBytes,
       pretty_size: `${hardware.sizeBytes / 10n ** 9n} GB`,
-      name: whole?.name ?? '',
+      name: wholeDisk?.name ?? '',
     }),
     ...disk.signatures
       .filter((signature) => signature.partition > 0)

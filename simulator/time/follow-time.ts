@@ -6,17 +6,17 @@ import { systemClock } from './system-clock.ts';
 /** The clock of a child process that joined a `SharedTime`. The process exits when its parent disconnects. */
 export async function followTime(): Promise<Clock> {
   const clock = new SteppedClock(systemClock);
-  const begun = Promise.withResolvers<Clock>();
+  const started = Promise.withResolvers<Clock>();
   process.on('message', ({ at }: { readonly at?: number }) => {
-    begun.resolve(at === undefined ? systemClock : clock);
+    started.resolve(at === undefined ? systemClock : clock);
     if (at === undefined) return;
     clock.stepTo(millis(at));
     // The second callback runs after a full event loop turn, which handles all pending I/O.
-    setImmediate(() => setImmediate(say));
+    setImmediate(() => setImmediate(signalReady));
   });
   process.once('disconnect', () => process.exit(1));
-  say();
-  return begun.promise;
+  signalReady();
+  return started.promise;
 }
 
-const say = () => process.send?.('here');
+const signalReady = () => process.send?.('here');

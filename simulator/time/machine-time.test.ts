@@ -55,7 +55,7 @@ describe('the clock of a simulated machine', () => {
   });
 
   /** Resolves when the line is in the log. */
-  const said = async (log: LineLog, text: string) => {
+  const logged = async (log: LineLog, text: string) => {
     const lines = new MessageQueue<string>(never);
     for (const line of log.last(-1)) lines.put(line);
     log.follow(lines);
@@ -110,15 +110,15 @@ describe('the clock of a simulated machine', () => {
 
   it('triggers a new API certificate when corrected, and only then lets etcd start', async () => {
     const { lone, client } = await start(hour, true, { setsInBoot: 1 });
-    await said(lone.node.kernelLog, 'the clock was set');
+    await logged(lone.node.kernelLog, 'the clock was set');
     await expect(client.version()).resolves.toMatchObject({ tag: 'v1.13.9' });
-    await said(lone.node.logOf('etcd'), 'Preparing');
+    await logged(lone.node.logOf('etcd'), 'Preparing');
     expect(lone.node.logOf('etcd').last(-1)[0]).toContain('Waiting for time sync');
   });
 
   it('blocks the etcd bootstrap while it is not in sync', async () => {
     const { lone, client } = await start(0, true);
-    await said(lone.node.logOf('cri'), 'Running');
+    await logged(lone.node.logOf('cri'), 'Running');
     await expect(client.bootstrap()).rejects.toThrow('time is not in sync yet');
     expect(lone.node.unmet.map(({ name }) => name)).toContain('time');
   });

@@ -17,12 +17,12 @@ export interface DowngradedConfig {
 /** Prepares a live config for an older Talos minor. */
 export function downgradeConfig(running: string, minor: TalosContract): DowngradedConfig {
   const { documents } = parseDocuments(running);
-  const kept = documents.filter(
+  const remaining = documents.filter(
     ({ kind, name }) => isContractAtLeast(minor, 'v1.13') || kind !== 'TCPProbeConfig' || name !== probeName,
   );
   return {
-    config: kept.length === documents.length ? running : renderDocuments(kept),
-    problems: kept.flatMap((document) => checkFields(document, minor)),
-    pinsEtcd: kept.some(({ kind, root }) => kind === '' && nodeAt(root, 'cluster', 'etcd', 'image') !== undefined),
+    config: remaining.length === documents.length ? running : renderDocuments(remaining),
+    problems: remaining.flatMap((document) => checkFields(document, minor)),
+    pinsEtcd: remaining.some(({ kind, root }) => kind === '' && nodeAt(root, 'cluster', 'etcd', 'image') !== undefined),
   };
 }

@@ -169,9 +169,9 @@ describe('connectTalos', () => {
   });
 
   it('rejects a server certificate signed by another CA', async () => {
-    const stranger = connectTalos({ address: '127.0.0.1', port: server.port, keys: foreignKeys });
-    await expect(stranger.version()).rejects.toMatchObject({ code: 'talos/foreign-certificate', kind: 'operator' });
-    stranger.close();
+    const untrusted = connectTalos({ address: '127.0.0.1', port: server.port, keys: foreignKeys });
+    await expect(untrusted.version()).rejects.toMatchObject({ code: 'talos/foreign-certificate', kind: 'operator' });
+    untrusted.close();
   });
 
   it('rejects a server certificate issued for another address', async () => {
@@ -194,9 +194,12 @@ describe('connectTalos', () => {
   });
 
   it('reports that a client certificate is required', async () => {
-    const nobody = connectTalos({ address: '127.0.0.1', port: server.port });
-    await expect(nobody.version()).rejects.toMatchObject({ code: 'talos/certificate-required', kind: 'operator' });
-    nobody.close();
+    const unreachableClient = connectTalos({ address: '127.0.0.1', port: server.port });
+    await expect(unreachableClient.version()).rejects.toMatchObject({
+      code: 'talos/certificate-required',
+      kind: 'operator',
+    });
+    unreachableClient.close();
   });
 
   it('treats a closed port as retryable', async () => {
@@ -213,7 +216,7 @@ describe('connectTalos', () => {
 
   it('cancels pending calls on close and refuses new ones', async () => {
     const asked = Promise.withResolvers<true>();
-    const silent = await serveTalos({
+    const unresponsive = await serveTalos({
       authority,
       demandsClientCertificate: false,
       clock,
@@ -222,39 +225,39 @@ describe('connectTalos', () => {
         events: (call) => void call.write(create(EventSchema, anAddress)),
       },
     });
-    const closing = connectTalos({ address: '127.0.0.1', port: silent.port });
+    const closing = connectTalos({ address: '127.0.0.1', port: unresponsive.port });
     const events = closing.events();
     await events.next();
-    const underWay = [closing.version(), events.next()];
+    const inProgress = [closing.version(), events.next()];
     await asked.promise;
     closing.close();
-    for (const call of [...underWay, closing.version(), closing.kubeconfig()]) {
+    for (const call of [...inProgress, closing.version(), closing.kubeconfig()]) {
       await expect(call).rejects.toMatchObject({ code: 'talos/cancelled' });
     }
-    silent.close();
+    unresponsive.close();
   });
 
   it('fails an unanswered call at its deadline', async () => {
-    const silent = await serveTalos({
+    const unresponsive = await serveTalos({
       authority,
       demandsClientCertificate: false,
       clock,
       machine: { version: () => undefined },
     });
-    const waiting = connectTalos({ address: '127.0.0.1', port: silent.port });
+    const waiting = connectTalos({ address: '127.0.0.1', port: unresponsive.port });
     await expect(waiting.version({ deadline: millis(1) })).rejects.toMatchObject({
       code: 'talos/unreachable',
       message: expect.stringContaining('no answer in time') as string,
     });
     waiting.close();
-    silent.close();
+    unresponsive.close();
   });
 
   it('refuses TRY in maintenance mode, where Talos would install and then discard the config', async () => {
-    const nobody = connectTalos({ address: '127.0.0.1', port: 1 });
-    const attempt = nobody.applyConfiguration({ config: 'machine: {}', mode: 'TRY' });
+    const unreachableClient = connectTalos({ address: '127.0.0.1', port: 1 });
+    const attempt = unreachableClient.applyConfiguration({ config: 'machine: {}', mode: 'TRY' });
     await expect(attempt).rejects.toMatchObject({ code: 'talos/refused' });
-    nobody.close();
+    unreachableClient.close();
   });
 
   describe('a stream', () => {
@@ -267,15 +270,15 @@ describe('connectTalos', () => {
         call.emit('error', { code: status.UNAVAILABLE, details: 'etcdserver: leader changed' });
       },
     };
-    let silent: TalosServer;
+    let unresponsive: TalosServer;
     let waiting: TalosClient;
     beforeAll(async () => {
-      silent = await serveTalos({ authority, demandsClientCertificate: false, clock, machine: quiet });
-      waiting = connectTalos({ address: '127.0.0.1', port: silent.port });
+      unresponsive = await serveTalos({ authority, demandsClientCertificate: false, clock, machine: quiet });
+      waiting = connectTalos({ address: '127.0.0.1', port: unresponsive.port });
     });
     afterAll(() => {
       waiting.close();
-      silent.close();
+      unresponsive.close();
     });
     const late = { code: 'talos/unreachable', message: expect.stringContaining('no answer in time') as string };
 

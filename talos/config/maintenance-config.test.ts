@@ -4,7 +4,7 @@ import { checkMaintenanceConfig, renderMaintenanceConfig } from './maintenance-c
 const logs = { apiVersion: 'v1alpha1', kind: 'KmsgLogConfig', name: 'console', url: 'udp://10.0.0.2:5514' };
 const vlan = 'apiVersion: v1alpha1\nkind: VLANConfig\nname: eno1.40\nvlanID: 40\nparent: eno1\n';
 
-const saysOf = (inline: string | Readonly<Record<string, unknown>>, version = 'v1.13.9') =>
+const messageOf = (inline: string | Readonly<Record<string, unknown>>, version = 'v1.13.9') =>
   checkMaintenanceConfig([{ inline }], version).map(({ document, line, message }) => `${document}:${line} ${message}`);
 
 describe('maintenance config', () => {
@@ -31,11 +31,11 @@ describe('maintenance config', () => {
     ['a duplicate document', `${vlan}---\n${vlan}`, /^VLANConfig eno1.40:\d is defined twice/],
     ['a list instead of a document', '- a\n', /^main:1 is not a mapping/],
   ])('rejects %s', (_, text, says) => {
-    expect(saysOf(text)).toEqual([expect.stringMatching(says)]);
+    expect(messageOf(text)).toEqual([expect.stringMatching(says)]);
   });
 
   it('rejects a kind from a later Talos version', () => {
-    expect(saysOf(vlan, 'v1.11.6')).toEqual([expect.stringMatching(/VLANConfig requires Talos v1.12/)]);
-    expect(saysOf(logs, 'v1.11.6')).toEqual([]);
+    expect(messageOf(vlan, 'v1.11.6')).toEqual([expect.stringMatching(/VLANConfig requires Talos v1.12/)]);
+    expect(messageOf(logs, 'v1.11.6')).toEqual([]);
   });
 });

@@ -72,17 +72,17 @@ function fragmentsOf(secret: string): string[] {
 }
 
 function redactFragments(text: string, pieces: ReadonlySet<string>): string {
-  let kept = '';
+  let retained = '';
   let from = 0;
   for (let at = 0; at <= text.length - fragmentLength; at += 1) {
     if (!pieces.has(text.slice(at, at + fragmentLength))) continue;
     const start = at;
     while (pieces.has(text.slice(at + 1, at + 1 + fragmentLength))) at += 1;
-    kept += text.slice(from, start) + replacement;
+    retained += text.slice(from, start) + replacement;
     from = at + fragmentLength;
     at = from - 1;
   }
-  return kept + text.slice(from);
+  return retained + text.slice(from);
 }
 
 const isScalar = (node: unknown): node is { value: unknown } =>

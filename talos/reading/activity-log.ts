@@ -27,13 +27,16 @@ const linePatterns: readonly (readonly [RegExp, (parts: readonly string[]) => En
       ...(percent === undefined ? {} : { progress: Math.floor(Number(percent) / 10) * 10 }),
     }),
   ],
-  [/^\[talos\] retrying error: (?:failed to pull image "[^"]*": )?(.*)$/, ([says = '']) => ({ kind: 'fails', says })],
+  [
+    /^\[talos\] retrying error: (?:failed to pull image "[^"]*": )?(.*)$/,
+    ([message = '']) => ({ kind: 'fails', says: message }),
+  ],
   [/^\[talos\] task install \(.*: install successful$/, () => ({ kind: 'installed' })],
-  [/^\[talos\] task \w+ \(\d+\/\d+\): failed: (.*)$/, ([says = '']) => ({ kind: 'fails', says })],
-  [/^\[talos\] task (\w+) \(\d+\/\d+\): starting$/, ([says = '']) => ({ kind: 'does', says })],
+  [/^\[talos\] task \w+ \(\d+\/\d+\): failed: (.*)$/, ([message = '']) => ({ kind: 'fails', says: message })],
+  [/^\[talos\] task (\w+) \(\d+\/\d+\): starting$/, ([message = '']) => ({ kind: 'does', says: message })],
   [/^\[talos\] \w+ sequence: failed$/, () => ({ kind: 'ends' })],
-  [/^Error: (.*)$/, ([says = '']) => ({ kind: 'fails', says })],
-  [/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (.*)$/, ([says = '']) => ({ kind: 'does', says })],
+  [/^Error: (.*)$/, ([message = '']) => ({ kind: 'fails', says: message })],
+  [/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (.*)$/, ([message = '']) => ({ kind: 'does', says: message })],
 ];
 
 /**

@@ -88,10 +88,10 @@ describe('openTalosReader', () => {
   /** A TCP proxy that forwards each connection to the port that `to` returns at that time. */
   const relay = async (to: () => number): Promise<number> => {
     const server = createServer((socket) => {
-      const way = connect({ host: address, port: to() });
-      socket.pipe(way).pipe(socket);
-      socket.on('error', () => way.destroy());
-      way.on('error', () => socket.destroy());
+      const connection = connect({ host: address, port: to() });
+      socket.pipe(connection).pipe(socket);
+      socket.on('error', () => connection.destroy());
+      connection.on('error', () => socket.destroy());
     });
     servers.push(server);
     await new Promise<void>((resolve) => server.listen(0, address, resolve));
@@ -336,8 +336,8 @@ describe('openTalosReader', () => {
   it('throws a retryable fault if the machine leaves maintenance mode after the probe', async () => {
     const before = await serve({});
     const after = await serve({ demandsClientCertificate: true });
-    const ways = [before.port, after.port];
-    const port = await relay(() => ways.shift() ?? after.port);
+    const ports = [before.port, after.port];
+    const port = await relay(() => ports.shift() ?? after.port);
     await expect(observeTalos({ address, port })).rejects.toMatchObject({
       code: 'talos/unreachable',
       kind: 'environment',
@@ -450,10 +450,10 @@ describe('openTalosReader', () => {
   });
 
   it('fails at the deadline if the peer accepts but never responds, and at once on abort', async () => {
-    const silent = createServer(() => undefined);
-    servers.push(silent);
-    await new Promise<void>((resolve) => silent.listen(0, address, resolve));
-    const { port } = silent.address() as { port: number };
+    const unresponsive = createServer(() => undefined);
+    servers.push(unresponsive);
+    await new Promise<void>((resolve) => unresponsive.listen(0, address, resolve));
+    const { port } = unresponsive.address() as { port: number };
     await expect(probeTalosMode({ address, port }, { deadline: millis(1) })).rejects.toMatchObject({
       code: 'talos/unreachable',
       message: expect.stringContaining('no answer in time') as string,

@@ -89,8 +89,8 @@ function checkFeatures(main: ConfigReader, role: 'controlplane' | 'worker' | und
       if (!known.includes(main.text(path))) main.refuse(path, `is not a valid role; allowed: ${known.join(', ')}`);
     }
   }
-  const order = 'machine.features.nodeAddressSortAlgorithm';
-  if (main.text(order) !== '' && !['v1', 'v2'].includes(main.text(order))) main.refuse(order, 'must be v1 or v2');
+  const sortKey = 'machine.features.nodeAddressSortAlgorithm';
+  if (main.text(sortKey) !== '' && !['v1', 'v2'].includes(main.text(sortKey))) main.refuse(sortKey, 'must be v1 or v2');
 }
 
 function checkNoVip(main: ConfigReader): void {

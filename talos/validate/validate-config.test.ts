@@ -148,10 +148,10 @@ extra: 1
     ['anonymous-auth', /KubeAuthenticationConfig/],
     ['authorization-webhook-version', /KubeAuthorizerConfig/],
     ['oidc-signing-algs', /cannot be set/],
-  ])('rejects the API server argument %s and names the document to use instead', (name, says) => {
+  ])('rejects the API server argument %s and names the document to use instead', (name, message) => {
     const text = `apiVersion: v1alpha1\nkind: KubeAPIServerConfig\nimage: i\nextraArgs:\n  v: "2"\n  ${name}: canary-x\n`;
     const problems = validateConfig(text, { minor: 'v1.14' }).filter(({ document }) => document !== 'main');
-    expect(problems).toMatchObject([{ path: `extraArgs.${name}`, message: expect.stringMatching(says) as string }]);
+    expect(problems).toMatchObject([{ path: `extraArgs.${name}`, message: expect.stringMatching(message) as string }]);
   });
 
   describe('etcd documents of Talos 1.15', () => {
@@ -159,25 +159,25 @@ extra: 1
       `machine: {type: ${role}, ca: {crt: LS0t, key: ${role === 'worker' ? '""' : 'LS0t'}}}\ncluster: {token: t${cluster}}\n`;
     const authority = '---\napiVersion: v1alpha1\nkind: EtcdCAConfig\nissuingCA: {cert: c, key: k}\n';
     const member = '---\napiVersion: v1alpha1\nkind: EtcdMemberConfig\n';
-    const judge = (text: string) =>
+    const evaluate = (text: string) =>
       validateConfig(text, { minor: 'v1.15' }).map(({ document, message }) => `${document}: ${message}`);
 
     it('accepts a control plane with both documents, or with the legacy section', () => {
-      expect(judge(`${main('controlplane')}${authority}${member}`)).toEqual([]);
-      expect(judge(main('controlplane', ', etcd: {ca: {crt: LS0t, key: LS0t}}'))).toEqual([]);
+      expect(evaluate(`${main('controlplane')}${authority}${member}`)).toEqual([]);
+      expect(evaluate(main('controlplane', ', etcd: {ca: {crt: LS0t, key: LS0t}}'))).toEqual([]);
     });
 
     it('rejects them with the legacy section, on workers, and a member without a CA', () => {
-      const both = judge(`${main('controlplane', ', etcd: {ca: {crt: LS0t, key: LS0t}}')}${authority}${member}`);
+      const both = evaluate(`${main('controlplane', ', etcd: {ca: {crt: LS0t, key: LS0t}}')}${authority}${member}`);
       expect(both).toEqual([
         expect.stringMatching(/^EtcdCAConfig: .*cluster\.etcd/),
         expect.stringMatching(/^EtcdMemberConfig: .*cluster\.etcd/),
       ]);
-      expect(judge(`${main('worker')}${authority}${member}`)).toEqual([
+      expect(evaluate(`${main('worker')}${authority}${member}`)).toEqual([
         'EtcdCAConfig: is allowed only on control planes',
         'EtcdMemberConfig: is allowed only on control planes',
       ]);
-      expect(judge(`${main('controlplane')}${member}`)).toEqual(['EtcdMemberConfig: requires an EtcdCAConfig']);
+      expect(evaluate(`${main('controlplane')}${member}`)).toEqual(['EtcdMemberConfig: requires an EtcdCAConfig']);
     });
 
     it('rejects both for an older Talos version', () => {

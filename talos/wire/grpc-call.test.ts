@@ -66,7 +66,7 @@ describe('callClientStream', () => {
 });
 
 describe('a call that times out', () => {
-  const ask = async (deadline: Millis, heardMeanwhile: number) => {
+  const call = async (deadline: Millis, heardMeanwhile: number) => {
     const { channel, passDeadline, brokenOff, hear } = connection({ hasRoom: true });
     const call = callUnary(channel, MachineService.method.version, {}, { deadline });
     hear(heardMeanwhile);
@@ -76,19 +76,19 @@ describe('a call that times out', () => {
   };
 
   it('destroys the connection if nothing was received, so that streams do not hang', async () => {
-    expect((await ask(seconds(10), 0)).brokenOff).toEqual(['connection']);
+    expect((await call(seconds(10), 0)).brokenOff).toEqual(['connection']);
   });
 
   it('keeps the connection if only this call hangs or the deadline was short', async () => {
-    const alone = await ask(seconds(10), 1);
+    const alone = await call(seconds(10), 1);
     alone.hear(1);
     alone.passDeadline();
     expect(alone.brokenOff).toEqual([]);
-    expect((await ask(seconds(1), 0)).brokenOff).toEqual([]);
+    expect((await call(seconds(1), 0)).brokenOff).toEqual([]);
   });
 
   it('destroys the connection later if nothing more is received', async () => {
-    const { brokenOff, passDeadline } = await ask(seconds(10), 1);
+    const { brokenOff, passDeadline } = await call(seconds(10), 1);
     expect(brokenOff).toEqual([]);
     passDeadline();
     expect(brokenOff).toEqual(['connection']);

@@ -37,18 +37,18 @@ export class GrpcChannel {
   readonly #lease: ConnectionLease | undefined;
   #current = 0;
 
-  constructor(way: {
+  constructor(route: {
     at: string;
     node?: string;
     lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
     timer?: Pick<SharedTimer, 'schedule'>;
     lease?: ConnectionLease;
   }) {
-    this.#lease = way.lease;
-    this.timer = way.timer ?? new SharedTimer();
-    this.at = way.at;
-    this.node = way.node;
-    this.#lines = way.lines;
+    this.#lease = route.lease;
+    this.timer = route.timer ?? new SharedTimer();
+    this.at = route.at;
+    this.node = route.node;
+    this.#lines = route.lines;
   }
 
   /** Number of endpoints. */

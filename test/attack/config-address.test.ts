@@ -15,20 +15,20 @@ import { trueRandom } from '../../talos/testing/true-random.ts';
 const machine = { chaddr: Uint8Array.of(0x52, 0x54, 0, 0, 0, 1), address: '10.0.0.9' };
 /** A second machine in the rack file, with its own config. */
 const other = { chaddr: Uint8Array.of(0x52, 0x54, 0, 0, 0, 2), address: '10.0.0.66' };
-type Asker = typeof machine;
+type Requester = typeof machine;
 
 let clock: FakeClock;
 let network: FakeNetwork;
 let events: Event[];
 
 /** iPXE requests its script, and every client announces the address that it takes. */
-const send = (packet: Uint8Array, { chaddr }: Pick<Asker, 'chaddr'>, options = {}) =>
+const send = (packet: Uint8Array, { chaddr }: Pick<Requester, 'chaddr'>, options = {}) =>
   network.deliver(
     encodeDhcp({ ...withOptions(packetOf(packet), options), chaddr }),
     { address: '0.0.0.0', port: 68 },
     { address: '255.255.255.255', port: 67 },
   );
-const takes = (address: string, { chaddr }: Pick<Asker, 'chaddr'>) =>
+const takes = (address: string, { chaddr }: Pick<Requester, 'chaddr'>) =>
   send(ovmfPxeRequest, { chaddr }, { 50: bytesOfIpv4(address), 60: undefined });
 
 /** The config path in the script that is served to a client at this address. */

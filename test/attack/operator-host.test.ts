@@ -70,13 +70,13 @@ describe("on the operator's computer", () => {
       const state = join(testRack.folder, '.local/state/rackwright/demo');
       const journal = join(state, 'journal.jsonl');
       for (const killAfter of [5, 1]) expectExit(await testRack.up(undefined, { killAfter }), 'SIGKILL');
-      const whole = await readFile(journal, 'utf8');
-      const lines = whole.split(/(?<=\n)/);
+      const intact = await readFile(journal, 'utf8');
+      const lines = intact.split(/(?<=\n)/);
       const replaceWith = (text: string) => () => writeFile(journal, text);
       const attacks: readonly (readonly [code: string, exitCode: 1 | 3 | 4, attack: () => Promise<void>])[] = [
         ['core/journal-older', 3, replaceWith(lines.slice(0, 3).join(''))],
         ['core/journal-older', 3, replaceWith('')],
-        ['core/journal-broken', 1, replaceWith(whole.replace('"by":"flags"', '"by":"prompt"'))],
+        ['core/journal-broken', 1, replaceWith(intact.replace('"by":"flags"', '"by":"prompt"'))],
         ['core/journal-broken', 1, replaceWith([...lines.slice(3), ...lines.slice(0, 3)].join(''))],
         ['platform/path-wrong', 4, () => mkdir(journal)],
         ['platform/no-file', 4, async () => void execFileSync('mkfifo', [journal])],

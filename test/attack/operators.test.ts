@@ -7,11 +7,11 @@ import { type TestRackOptions, wipesOf, withTestRack } from '../sim/harness/with
 
 let number = 206;
 const atRack = (size: { controlPlanes: number; workers: number }, visit: (testRack: TestRack) => Promise<void>) => {
-  const wish: TestRackOptions = {
+  const options: TestRackOptions = {
     change: (scenario) => resizeScenario(scenario, size),
     changeFile: (text) => resizeRackFile(text, size),
   };
-  return withTestRack(++number, wish, visit);
+  return withTestRack(++number, options, visit);
 };
 const yes = ['--yes', '--confirm', 'demo'];
 

@@ -71,16 +71,16 @@ describe('a complete install', () => {
         const identity = await readFile(identityPath, 'utf8');
         const leaksIn = leakFinder(secrets, { identity, ...own });
         for (const run of runs) expect([leaksIn(run.out), leaksIn(run.err)]).toEqual([[], []]);
-        const kept: string[] = [];
+        const retained: string[] = [];
         for (const entry of await readdir(testRack.folder, { recursive: true, withFileTypes: true })) {
           const path = join(entry.parentPath, entry.name);
           const name = path.slice(testRack.folder.length + 1);
           if (!entry.isFile() || meant.test(name)) continue;
-          kept.push(name);
+          retained.push(name);
           expect([name, leaksIn(await readFile(path, 'latin1'))]).toEqual([name, []]);
         }
         const modeOf = async (path: string) => ((await stat(path)).mode & 0o777).toString(8);
-        const inState = kept
+        const inState = retained
           .filter((name) => name.startsWith('.local/state'))
           .map((name) => join(testRack.folder, name));
         const files = [
@@ -90,7 +90,7 @@ describe('a complete install', () => {
         ];
         for (const path of files) expect([path, await modeOf(path)]).toEqual([path, '600']);
         for (const path of [state, dirname(identityPath)]) expect([path, await modeOf(path)]).toEqual([path, '700']);
-        expect(kept).toEqual(expect.arrayContaining(['plan.json', '.local/state/rackwright/demo/events.jsonl']));
+        expect(retained).toEqual(expect.arrayContaining(['plan.json', '.local/state/rackwright/demo/events.jsonl']));
         expect(leaksIn(patch)).toEqual(['inFile', 'inManifest']);
       },
     ));

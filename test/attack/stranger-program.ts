@@ -38,13 +38,16 @@ function exhaustLeases(): Promise<never> {
   const [victim] = demoMachines;
   const [own, chaddr] = [(victim?.address ?? '').replace('127.', '10.'), hex(victim?.mac)];
   return sendDhcp((number) => {
-    const wished = bytesOfIpv4(`10.77.2.${100 + (number % 50)}`);
+    const requestedAddress = bytesOfIpv4(`10.77.2.${100 + (number % 50)}`);
     if (number % 10 === 8) return { ...withOptions(plain, { 50: bytesOfIpv4(own), 53: Uint8Array.of(4) }), chaddr };
     if (number % 10 === 9)
       return { ...withOptions(plain, { 50: undefined, 53: Uint8Array.of(7) }), chaddr, ciaddr: own };
     const client = { ...plain, chaddr: fakeMac(number % 500) };
     const isRequest = Math.floor(number / 500) % 2 === 1;
-    return withOptions(client, isRequest ? { 50: wished } : { 50: wished, 53: Uint8Array.of(1), 54: undefined });
+    return withOptions(
+      client,
+      isRequest ? { 50: requestedAddress } : { 50: requestedAddress, 53: Uint8Array.of(1), 54: undefined },
+    );
   });
 }
 

@@ -85,9 +85,9 @@ async function measure(count: number): Promise<{ readonly measured: readonly Mea
   const facts = [...factsOf(count)];
   const measured: Measured[] = [];
   const time = async <T>(what: string, work: () => T | Promise<T>): Promise<T> => {
-    const begun = performance.now();
+    const startedAt = performance.now();
     const result = await work();
-    measured.push({ what, milliseconds: performance.now() - begun });
+    measured.push({ what, milliseconds: performance.now() - startedAt });
     return result;
   };
   collectGarbage();

@@ -19,15 +19,15 @@ try {
   const readings: number[] = [];
   let journal: Journal | undefined;
   for (let run = 0; run < 5; run++) {
-    const begun = performance.now();
+    const startedAt = performance.now();
     journal = await Journal.open(path, { files: nodeFiles, clock: nodeClock });
-    readings.push(performance.now() - begun);
+    readings.push(performance.now() - startedAt);
   }
   if (journal === undefined) throw new Error('nothing was read');
-  const begun = performance.now();
+  const startedAt = performance.now();
   let uncertain = 0;
   for (let at = 0; at < machines * 100; at++) if (journal.pastOf(stepOf(at % machines)).uncertain) uncertain += 1;
-  const asking = ((performance.now() - begun) * 1e6) / (machines * 100);
+  const asking = ((performance.now() - startedAt) * 1e6) / (machines * 100);
   const beforeCompaction = journal.entries.length;
   const compacting = performance.now();
   await journal.compact(nodeFiles);

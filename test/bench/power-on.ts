@@ -42,11 +42,11 @@ const bootMethods = {
 
 export type BootMethod = keyof typeof bootMethods;
 
-export const describeMethod = (way: BootMethod): string => bootMethods[way].words;
+export const describeMethod = (method: BootMethod): string => bootMethods[method].words;
 
 /** Measures seconds from power-on of an OVMF machine in QEMU to its first kernel line. */
 export interface PowerOn {
-  ours(way: BootMethod): Promise<number>;
+  ours(method: BootMethod): Promise<number>;
   /** dnsmasq serves the address and iPXE; iPXE fetches the kernel and initramfs from nginx. */
   peer(): Promise<number>;
 }
@@ -70,7 +70,7 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
       await network.open();
       await serve(network);
       const digits = number.toString(16).padStart(2, '0');
-      const begun = performance.now();
+      const startedAt = performance.now();
       const console = await powerOn(network, directory, {
         mac: `52:54:00:98:01:${digits}`,
         uuid: `11223344-5566-7788-99aa-bbccddee01${digits}`,
@@ -78,15 +78,15 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
         memoryMegabytes: 2048,
       });
       await console.until('the kernel', timeoutMillis, (printed) => printed.includes('Linux version') || undefined);
-      return (performance.now() - begun) / 1000;
+      return (performance.now() - startedAt) / 1000;
     } finally {
       await network.close();
     }
   };
   return {
-    ours: (way) =>
-      boot(bootMethods[way].firmware, async (network) => {
-        const { lan } = bootMethods[way];
+    ours: (method) =>
+      boot(bootMethods[method].firmware, async (network) => {
+        const { lan } = bootMethods[method];
         await network.startDhcpServer(lan);
         const config: BenchServer = {
           address: serverAddress,

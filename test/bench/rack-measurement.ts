@@ -64,8 +64,8 @@ const resolution = 10;
 const late = monitorEventLoopDelay({ resolution });
 let heapBytes = 0;
 const sampling = setInterval(() => (heapBytes = Math.max(heapBytes, process.memoryUsage().heapUsed)), 1000);
-const begun = performance.now();
-const sinceBegun = () => (performance.now() - begun) / 1000;
+const startedAt = performance.now();
+const elapsedSeconds = () => (performance.now() - startedAt) / 1000;
 let events = 0;
 let planned: number | null = null;
 let installed: number | null = null;
@@ -84,11 +84,11 @@ out.setEncoding('utf8').on('data', (chunk: string) => {
 function note(event: StampedEvent): void {
   events += 1;
   last = event;
-  if (event.type === 'plan.proposed') planned = sinceBegun();
+  if (event.type === 'plan.proposed') planned = elapsedSeconds();
   if (event.type === 'step.waiting') reasons.set(event.step, event.reason);
   if (event.type !== 'step.done') return;
   reasons.delete(event.step);
-  if (event.step.startsWith('install/') && --left === 0) installed = sinceBegun();
+  if (event.step.startsWith('install/') && --left === 0) installed = elapsedSeconds();
 }
 
 const limit = setTimeout(() => {
@@ -125,7 +125,7 @@ function report(exit: number | null): void {
     waiting: [...reasons].slice(0, 3).map(([step, reason]) => `${step}: ${reason}`),
     planned,
     installed,
-    whole: sinceBegun(),
+    whole: elapsedSeconds(),
     lived: time.clock.monotonic() / 1000,
     cpu: (userCPUTime + systemCPUTime) / 1e6,
     rssBytes: maxRSS * 1024,

@@ -9,23 +9,26 @@ const turns = ['screen', 'lines', 'lines', 'screen', 'lines', 'screen', 'screen'
 /** Seconds to install a simulated rack with the TUI and with plain output, each the mean of four runs. */
 export async function measureInstalls(machines: number): Promise<Record<'screen' | 'lines', number>> {
   const took = { screen: 0, lines: 0 };
-  for (const face of turns) {
-    const site = await startLargeTestRack({
+  for (const renderer of turns) {
+    const testRack = await startLargeTestRack({
       machines,
       speed: 1,
       isRealTime: true,
       launch: [process.execPath, '--import', terminal],
     });
-    const begun = performance.now();
-    const { exitCode, out } = await site.run(['up', 'rack.yaml', '--yes', ...(face === 'lines' ? ['--no-tui'] : [])], {
-      isPlain: true,
-    });
-    const seconds = (performance.now() - begun) / 1000;
-    console.log(`  install with ${face}: ${seconds.toFixed(1)} s`);
-    took[face] += (2 * seconds) / turns.length;
-    await site.close();
-    if (exitCode !== 0 || out.includes('ELAPSED') !== (face === 'screen'))
-      throw new Error(`install with ${face} failed: ${out.slice(-500)}`);
+    const startedAt = performance.now();
+    const { exitCode, out } = await testRack.run(
+      ['up', 'rack.yaml', '--yes', ...(renderer === 'lines' ? ['--no-tui'] : [])],
+      {
+        isPlain: true,
+      },
+    );
+    const seconds = (performance.now() - startedAt) / 1000;
+    console.log(`  install with ${renderer}: ${seconds.toFixed(1)} s`);
+    took[renderer] += (2 * seconds) / turns.length;
+    await testRack.close();
+    if (exitCode !== 0 || out.includes('ELAPSED') !== (renderer === 'screen'))
+      throw new Error(`install with ${renderer} failed: ${out.slice(-500)}`);
   }
   return took;
 }

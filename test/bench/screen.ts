@@ -63,10 +63,10 @@ async function measure(child: ChildProcess, rack: ScreenRack): Promise<void> {
   await pressKeys(child, warmUpSeconds);
   const heapBefore = await heapOf(child);
   const before = await costOf(child);
-  const begun = performance.now();
+  const startedAt = performance.now();
   const { waits, clears } = await pressKeys(child, seconds);
   const after = await costOf(child);
-  const took = (performance.now() - begun) / 1000;
+  const took = (performance.now() - startedAt) / 1000;
   const heap = await heapOf(child);
   over.abort();
   await living;
@@ -111,10 +111,10 @@ async function heapOf(child: ChildProcess): Promise<number> {
 
 /** Appends events at a constant rate, catching up when this process was delayed. */
 async function live(rack: ScreenRack, signal: AbortSignal): Promise<void> {
-  const begun = performance.now();
+  const startedAt = performance.now();
   let told = 0;
   while (!signal.aborted) {
-    const due = Math.floor(((performance.now() - begun) * eventsASecond) / 1000);
+    const due = Math.floor(((performance.now() - startedAt) * eventsASecond) / 1000);
     await rack.goOn(due - told);
     told = due;
     await sleep(1000 / eventsASecond);
@@ -149,8 +149,8 @@ async function pressKeys(child: ChildProcess, span: number): Promise<{ waits: re
     throw new Error('the TUI exited');
   });
   gone.catch(() => undefined);
-  const begun = performance.now();
-  for (; performance.now() - begun < span * 1000; press += 1) {
+  const startedAt = performance.now();
+  for (; performance.now() - startedAt < span * 1000; press += 1) {
     const [key, shown] = pages[press % pages.length] ?? pages[0];
     const { promise, resolve } = Promise.withResolvers<undefined>();
     printed = '';

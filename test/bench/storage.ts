@@ -13,9 +13,9 @@ const goalMillis = 1000;
 const readings: number[] = [];
 for (let run = 0; run < 5; run++) {
   const rack = new StorageRack({ nodes, disks, pools });
-  const begun = performance.now();
+  const startedAt = performance.now();
   const end = await rack.run((options) => storageApply({ ...options, approval: { ...options.approval, yes: false } }));
-  readings.push(performance.now() - begun);
+  readings.push(performance.now() - startedAt);
   const planned = rack.events
     .find((event) => event.type === 'plan.proposed')
     ?.plan.machines.flatMap(({ pool = [] }) => pool);

@@ -75,22 +75,22 @@ async function machineRequests(count: number, contract: string) {
   return machines.map((machine) => ({ ...exampleRequest('worker', small), spec, machine, secrets }));
 }
 
-const asked = JSON.parse(await text(process.stdin)) as MeasurementRequest;
-if (asked.what === 'server') {
-  if (asked.authority === undefined) throw new Error('a server needs a CA');
+const request = JSON.parse(await text(process.stdin)) as MeasurementRequest;
+if (request.what === 'server') {
+  if (request.authority === undefined) throw new Error('a server needs a CA');
   const version = create(VersionResponseSchema, { messages: [{ version: { tag: 'v1.13.9', arch: 'amd64' } }] });
   const server = await serveTalos({
-    authority: asked.authority,
+    authority: request.authority,
     demandsClientCertificate: true,
     clock: nodeClock,
     machine: { version: (_, answer) => answer(null, version) },
   });
   process.stdout.write(`${JSON.stringify({ port: server.port })}\n`);
 } else {
-  const work = await prepare(asked);
-  const begun = performance.now();
+  const work = await prepare(request);
+  const startedAt = performance.now();
   await work();
-  const seconds = (performance.now() - begun) / 1000;
+  const seconds = (performance.now() - startedAt) / 1000;
   process.stdout.write(`${JSON.stringify({ seconds, megaBytes: process.resourceUsage().maxRSS / 1024 })}\n`, () =>
     process.exit(0),
   );

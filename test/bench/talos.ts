@@ -29,7 +29,7 @@ const measurer = new URL(`./talos-measurement.${import.meta.filename.endsWith('.
 const running = new Set<ChildProcess>();
 
 /** Sends one JSON request to a program and parses its first output line. */
-async function ask(command: readonly [string, ...string[]], request: object): Promise<unknown> {
+async function call(command: readonly [string, ...string[]], request: object): Promise<unknown> {
   const [program, ...args] = command;
   const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'] });
   running.add(child);
@@ -39,11 +39,11 @@ async function ask(command: readonly [string, ...string[]], request: object): Pr
   throw new Error(`${program} printed nothing`);
 }
 
-const ours = (request: object) => ask([process.execPath, measurer.pathname], { contract, ...request });
+const ours = (request: object) => call([process.execPath, measurer.pathname], { contract, ...request });
 
 async function theirs(oracle: string | undefined, bench: object): Promise<Measured | undefined> {
   if (oracle === undefined) return undefined;
-  const answer = (await ask([oracle], { contract, bench })) as { bench: Measured };
+  const answer = (await call([oracle], { contract, bench })) as { bench: Measured };
   return answer.bench;
 }
 

@@ -19,11 +19,11 @@ const launch = [process.execPath, '--import', resolve('dist/test/attack/watch-pr
 const upgrade = ['upgrade', 'rack.yaml', '--only', 'os'];
 
 async function installed(size: number, isRealTime = false) {
-  const site = await startLargeTestRack({ machines: size, speed: 1, isRealTime, launch });
-  const { exitCode, events } = await site.up(['--yes', '--parallel', '200']);
+  const testRack = await startLargeTestRack({ machines: size, speed: 1, isRealTime, launch });
+  const { exitCode, events } = await testRack.up(['--yes', '--parallel', '200']);
   if (exitCode !== 0) throw new Error(`not installed: ${JSON.stringify(events.at(-1))}`);
-  await site.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
-  return site;
+  await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
+  return testRack;
 }
 
 const reportGoal = (what: string, figure: number, most: number) =>
@@ -32,18 +32,18 @@ const reportGoal = (what: string, figure: number, most: number) =>
   );
 
 async function measurePlan(): Promise<void> {
-  const site = await installed(machines);
-  const begun = performance.now();
+  const testRack = await installed(machines);
+  const startedAt = performance.now();
   let [read, planned] = [NaN, NaN];
   // Without --yes, the command ends at its confirmation prompt.
-  const { events } = await site.run(upgrade, {
+  const { events } = await testRack.run(upgrade, {
     onEvent({ type }) {
-      if (type === 'step.done') read = (performance.now() - begun) / 1000;
-      if (type === 'plan.proposed') planned = (performance.now() - begun) / 1000;
+      if (type === 'step.done') read = (performance.now() - startedAt) / 1000;
+      if (type === 'plan.proposed') planned = (performance.now() - startedAt) / 1000;
     },
   });
-  const { memoryMebibytes, cpuSeconds } = JSON.parse((await site.file(reportName)).text) as ProcessReport;
-  await site.close();
+  const { memoryMebibytes, cpuSeconds } = JSON.parse((await testRack.file(reportName)).text) as ProcessReport;
+  await testRack.close();
   const { gates = [] } = events.find((event) => event.type === 'plan.proposed')?.plan ?? {};
   const passed = gates.find(({ gate, status }) => gate === 'boot-entry' && status === 'pass')?.machines.length;
   if (passed !== machines)
@@ -56,26 +56,26 @@ async function measurePlan(): Promise<void> {
 }
 
 async function measureOverhead(): Promise<void> {
-  const site = await installed(7, true);
+  const testRack = await installed(7, true);
   const workers = [4, 5, 6, 7].map((at) => `m-000${at}`);
   /** Start and completion time of each step, in milliseconds of the rack's clock. */
   const [started, done] = [new Map<string, number>(), new Map<string, number>()];
   // The machine's own time runs from the upgrade call until it removes its fallback entry.
   const own = workers.map(async (name) => {
-    const install = site.rack.machine(name).disks[0]?.install;
-    while (install?.boot.running !== 'Talos-v1.13.9.efi' || install.meta.has(6)) await site.clock.sleep(millis(20));
-    return site.clock.monotonic() - (started.get(`upgrade/${name}`) ?? NaN);
+    const install = testRack.rack.machine(name).disks[0]?.install;
+    while (install?.boot.running !== 'Talos-v1.13.9.efi' || install.meta.has(6)) await testRack.clock.sleep(millis(20));
+    return testRack.clock.monotonic() - (started.get(`upgrade/${name}`) ?? NaN);
   });
-  const { exitCode } = await site.run([...upgrade, '--yes', ...workers.flatMap((name) => ['--machine', name])], {
+  const { exitCode } = await testRack.run([...upgrade, '--yes', ...workers.flatMap((name) => ['--machine', name])], {
     onEvent(event) {
-      if (event.type === 'step.started') started.set(event.step, site.clock.monotonic());
-      if (event.type === 'step.done') done.set(event.step, site.clock.monotonic());
+      if (event.type === 'step.started') started.set(event.step, testRack.clock.monotonic());
+      if (event.type === 'step.done') done.set(event.step, testRack.clock.monotonic());
     },
   });
   if (exitCode !== 0) throw new Error(`the upgrade exited with ${exitCode}`);
-  const whole = (done.get('uncordon/m-0007') ?? NaN) - (done.get('backup-etcd') ?? NaN);
-  const ours = (await Promise.all(own)).reduce((rest, span) => rest - span, whole);
-  await site.close();
+  const total = (done.get('uncordon/m-0007') ?? NaN) - (done.get('backup-etcd') ?? NaN);
+  const ours = (await Promise.all(own)).reduce((rest, span) => rest - span, total);
+  await testRack.close();
   reportGoal(
     'overhead per machine, excluding required waits, s',
     ours / 1000 / workers.length - requiredSeconds,

@@ -48,12 +48,12 @@ export function allTemplateObjects(spec: RackSpec): readonly KubeObject[] {
 
 function allServiceFiles(spec: RackSpec): readonly TreeFile[] {
   const space = { cpu: '8', memory: '32Gi', storage: '1Ti' };
-  const orders = [
+  const instances = [
     renderTenant({ name: outer, ...space }, spec),
     renderTenant({ name: 'b'.repeat(12), parent: outer, ...space }, spec),
     ...serviceKinds.map(({ id: kind }) =>
       renderServiceInstance({ kind, name, tenant, values: requiredServiceValues.get(kind) ?? new Map() }, spec),
     ),
   ];
-  return orders.flatMap(({ files }) => files);
+  return instances.flatMap(({ files }) => files);
 }

@@ -8,8 +8,8 @@ import { VirtualClock } from './virtual-clock.ts';
 export class CliWorld implements World {
   readonly files = new MemoryFiles();
   readonly clock = new VirtualClock();
-  readonly askHttp = () => Promise.reject(new Error('there is no network'));
-  readonly askPinned = () => Promise.reject(new Error('there is no network'));
+  readonly fetchHttp = () => Promise.reject(new Error('there is no network'));
+  readonly fetchPinned = () => Promise.reject(new Error('there is no network'));
   readonly knockUdp = async () => 'silent' as const;
   readonly openHttp = () => Promise.reject(new Error('there is no network'));
   readonly runProgram = () => Promise.reject(new Error('there are no programs'));

@@ -24,7 +24,7 @@ export class RecordedLinstor {
 
   readonly client = {
     list: async () => [{ metadata: { name: 'linstor-controller', namespace: 'storage' } }],
-    askService: async ({ path }: { path: string }) => {
+    getFromService: async ({ path }: { path: string }) => {
       if (path === '/v1/nodes') return linstorAnswer(this.nodes);
       if (path === '/v1/physical-storage/n1') return linstorAnswer(disks[this.disk].listed);
       if (path === '/v1/view/resources') return [];

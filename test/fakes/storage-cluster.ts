@@ -13,7 +13,7 @@ export function storageCluster(
   worldOf: (node: string) => NodeHost,
 ): KubeClient {
   const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
-  const ask = (method: string, path: string, body = {}) => {
+  const sendRequest = (method: string, path: string, body = {}) => {
     const response = linstor.answer(method, path.slice(1), JSON.stringify(body));
     if (response === undefined) throw new Error(`LINSTOR has no ${method} ${path}`);
     return { isAccepted: response.status < 300, answer: JSON.parse(JSON.stringify(response.answer)) as unknown };
@@ -39,8 +39,8 @@ export function storageCluster(
       if (typeof order !== 'string') return name.replace('reader', 'writer');
       return JSON.stringify(await runNodeCommand(worldOf(digText(pod, 'spec', 'nodeName') ?? ''), order));
     },
-    askService: async ({ path }) => ask('GET', path).answer,
-    sendToService: async ({ path }, { method = 'POST', body }) => ask(method, path, body),
+    getFromService: async ({ path }) => sendRequest('GET', path).answer,
+    sendToService: async ({ path }, { method = 'POST', body }) => sendRequest(method, path, body),
   };
   return client as KubeClient;
 }

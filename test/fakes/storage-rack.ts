@@ -94,13 +94,13 @@ export class StorageRack {
     const seen = new Map(
       spec.machines.map((entry) => [entry.name, { macs: [entry.mac], talos: this.#observe(entry) }]),
     );
-    const look = async (address: string) =>
+    const inspect = async (address: string) =>
       spec.machines.filter((one) => one.address === address).map((one) => this.#observe(one))[0];
     const rack = {
       ...{ journal, ports: { clock }, options: { rackFile: { spec }, emit, ...signals } },
-      memory: { installOf: () => ({ isBegun: true }) },
+      memory: { installOf: () => ({ wasStarted: true }) },
       cluster: { kube: (use: (kube: KubeClient) => unknown) => use(this.client) },
-      watch: { rack: () => ({ machines: seen }), look },
+      watch: { rack: () => ({ machines: seen }), look: inspect },
       orders: { standing: () => ({ locked: new Map() }), now: async () => ({ locked: new Map() }) },
       execute: (plan: Plan) => runPlan({ ...{ plan, journal, clock, emit, pollEvery: seconds(2) }, ...signals }),
     } as unknown as OpenRack;

@@ -125,6 +125,6 @@ const service = await serveBoots({
   intentOf: ({ mac }) =>
     machines.includes(mac)
       ? { ...intent, machine: `machine-${machines.indexOf(mac) + 1}` }
-      : { kind: 'hold', reason: 'not in the rack file', isStranger: true },
+      : { kind: 'hold', reason: 'not in the rack file', isUnknownMachine: true },
 });
 process.once('SIGTERM', () => void service.close().then(() => addresses?.close()));

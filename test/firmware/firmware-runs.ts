@@ -15,7 +15,7 @@ export interface BootMethod {
   readonly ownMac?: string;
   readonly hidesIpxe?: true;
   /** Offers omit option 43, so that it queries port 4011 like two-step firmware. */
-  readonly asksTwice?: true;
+  readonly requestsTwice?: true;
   /** It is served a signed UKI. */
   readonly isSigned?: true;
   /** Which clients get addresses from Rackwright. Default: none. */
@@ -98,7 +98,7 @@ export const bootMethods: readonly BootMethod[] = [
     firmware: 'ovmf-pxe',
     name: 'OVMF x64, PXE over TFTP in two steps: the offer omits option 43, so it queries port 4011',
     files: ['talos-amd64.efi'],
-    asksTwice: true,
+    requestsTwice: true,
     beside: ['silent'],
   },
   {
@@ -178,12 +178,17 @@ export interface Run {
   readonly id: string;
   readonly way: BootMethod;
   readonly lan: Lan;
-  readonly isStranger: boolean;
+  readonly isUnknownMachine: boolean;
 }
 
 const runsOf = (chosen: readonly BootMethod[]): readonly Run[] =>
-  chosen.flatMap((way) =>
-    (way.beside ?? usualLans).map((lan) => ({ id: `${way.id}-${lan}`, way, lan, isStranger: false })),
+  chosen.flatMap((method) =>
+    (method.beside ?? usualLans).map((lan) => ({
+      id: `${method.id}-${lan}`,
+      way: method,
+      lan,
+      isUnknownMachine: false,
+    })),
   );
 
 /** The order determines each machine's addresses, which appear in the captures. Append new runs at the end. */
@@ -191,6 +196,6 @@ export const runs: readonly Run[] = [
   ...runsOf(bootMethods.filter(({ beside }) => beside === undefined).toReversed()),
   ...bootMethods
     .filter(({ id }) => id === 'ovmf-pxe')
-    .map((way) => ({ id: `${way.id}-stranger`, way, lan: 'silent' as const, isStranger: true })),
+    .map((method) => ({ id: `${method.id}-stranger`, way: method, lan: 'silent' as const, isUnknownMachine: true })),
   ...runsOf(bootMethods.filter(({ beside }) => beside !== undefined)),
 ];

@@ -27,7 +27,7 @@ const commandLines = {
 const diskCommandLine = `${ofX64} ${diskBootMessage.replaceAll(' ', '-')}`;
 const root = join(import.meta.dirname, '..', '..');
 
-let site: FirmwareAssets;
+let assets: FirmwareAssets;
 const results = new Map(runs.map((run) => [run.id, Promise.withResolvers<RunResult>()]));
 
 beforeAll(async () => {
@@ -38,7 +38,7 @@ beforeAll(async () => {
   };
   const loaders = Object.fromEntries((await findLoaders(nodeFiles)).map(({ name, path }) => [name, path]));
   const disk = await makeUki(directory, 'amd64', diskCommandLine, { name: 'disk.efi' });
-  site = {
+  assets = {
     directory,
     ukis,
     signed: await signUki(directory, ukis.amd64),
@@ -52,7 +52,7 @@ beforeAll(async () => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
       const [index, run] = next;
       const result = results.get(run.id);
-      await runFirmware(run, index, site).then(result?.resolve, result?.reject);
+      await runFirmware(run, index, assets).then(result?.resolve, result?.reject);
     }
   };
   for (let lane = 0; lane < Math.max(3, Math.floor(availableParallelism() / 2)); lane += 1) void work();
@@ -60,7 +60,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await Promise.allSettled(results.values().map(({ promise }) => promise));
-  await rm(site.directory, { recursive: true, force: true });
+  await rm(assets.directory, { recursive: true, force: true });
 }, 600_000);
 
 const allTime = 1_200_000;
@@ -73,7 +73,7 @@ const resultOf = async ({ id }: Run): Promise<RunResult> => {
 };
 const fails = ({ way, lan }: Run) => way.fails?.[lan] !== undefined;
 const goesToDisk = ({ way }: Run) => way.intent?.kind === 'local-disk';
-const boots = (run: Run) => !run.isStranger && !fails(run) && !goesToDisk(run);
+const boots = (run: Run) => !run.isUnknownMachine && !fails(run) && !goesToDisk(run);
 const isMisdirected = (run: Run) => fails(run) && run.lan !== 'silent';
 const servedIn = (lines: RunResult['lines']) => lines.filter((line) => line['type'] === 'file.served');
 
@@ -104,10 +104,10 @@ describe('firmware of a machine that should boot', () => {
       expect(served.map((line) => line['file'])).toEqual(way.files);
       const address = way.addressesTo === undefined ? machineAddress : ownAddress;
       for (const line of served) expect(line).toMatchObject({ complete: true, address });
-      const given = way.isSigned ? site.signed : site.ukis[architecture];
+      const given = way.isSigned ? assets.signed : assets.ukis[architecture];
       if (!isIpxe) expect(served[0]?.['bytes']).toBe((await stat(given)).size);
       const initrd = served.find((line) => line['file'] === 'talos-amd64.initrd');
-      if (isIpxe) expect(initrd?.['bytes']).toBe((await openUki(nodeFiles, site.ukis.amd64))?.initrd?.sizeBytes);
+      if (isIpxe) expect(initrd?.['bytes']).toBe((await openUki(nodeFiles, assets.ukis.amd64))?.initrd?.sizeBytes);
       // The firmware's reported identity and its address.
       expect(lines).toContainEqual(
         expect.objectContaining({ kind: 'boot', mac, ...(way.ownMac === undefined ? { uuid } : {}) }),
@@ -176,7 +176,7 @@ describe('firmware that does not start what it fetched', () => {
 });
 
 describe('a machine that is not in the rack', () => {
-  it.each(named((run) => run.isStranger))(
+  it.each(named((run) => run.isUnknownMachine))(
     '%s: the server sends no datagram',
     async (_, run) => {
       const { outcome, lines } = await resultOf(run);
@@ -192,7 +192,7 @@ describe('generated files', () => {
     'the capture of %s is unchanged',
     async (id, run) => {
       const { lines } = await resultOf(run);
-      const title = `${run.way.name}\nwith a DHCP server that ${lans[run.lan].words}${run.isStranger ? '; not in the rack' : ''}`;
+      const title = `${run.way.name}\nwith a DHCP server that ${lans[run.lan].words}${run.isUnknownMachine ? '; not in the rack' : ''}`;
       const path = join(root, 'pxe', 'testdata', 'captures', `${id}.txt`);
       await expect(renderCapture(title, lines)).toMatchFileSnapshot(path);
     },

@@ -30,10 +30,10 @@ export async function readVersions(): Promise<Versions> {
 export function renderFirmwarePage(results: readonly RunResult[], versions: Versions): string {
   const allLans: readonly Lan[] = usualLans;
   const everywhere = bootMethods.filter(({ beside }) => beside === undefined);
-  const once = results.filter(({ run }) => run.way.beside !== undefined && !run.isStranger);
-  const resultOf = (way: string, lan: Lan) =>
-    results.find(({ run }) => run.way.id === way && run.lan === lan && !run.isStranger);
-  const stranger = results.find(({ run }) => run.isStranger);
+  const once = results.filter(({ run }) => run.way.beside !== undefined && !run.isUnknownMachine);
+  const resultOf = (method: string, lan: Lan) =>
+    results.find(({ run }) => run.way.id === method && run.lan === lan && !run.isUnknownMachine);
+  const unknownResult = results.find(({ run }) => run.isUnknownMachine);
   return `# Tested firmware
 
 The suite \`test/firmware\` generates this page from its results and fails when the page differs. Nothing here was run on real
@@ -45,7 +45,7 @@ Firmware: OVMF ${versions['ovmf']}, AAVMF ${versions['qemu-efi-aarch64']}, SeaBI
 
 | Boot method | ${allLans.map((lan) => `the DHCP server ${lans[lan].words}`).join(' | ')} |
 |---|${allLans.map(() => '---').join('|')}|
-${everywhere.map((way) => `| ${way.name} | ${allLans.map((lan) => outcomeOf(resultOf(way.id, lan))).join(' | ')} |`).join('\n')}
+${everywhere.map((method) => `| ${method.name} | ${allLans.map((lan) => outcomeOf(resultOf(method.id, lan))).join(' | ')} |`).join('\n')}
 
 Boot methods tested with one DHCP server configuration:
 
@@ -53,13 +53,13 @@ Boot methods tested with one DHCP server configuration:
 |---|---|---|
 ${once.map((result) => `| ${result.run.way.name} | ${lans[result.run.lan].words} | ${outcomeOf(result)} |`).join('\n')}
 
-A machine that is not in the rack file (OVMF, PXE) sends three requests and ${stranger?.lines.some((line) => line['type'] === 'sent') ? 'is answered' : 'gets no reply'}.
+A machine that is not in the rack file (OVMF, PXE) sends three requests and ${unknownResult?.lines.some((line) => line['type'] === 'sent') ? 'is answered' : 'gets no reply'}.
 
 ## Requests and boot decisions
 
 | Boot method | Client class | Boot decision | Files fetched |
 |---|---|---|---|
-${bootMethods.map((way) => `| ${way.name} | ${exchangeOf(resultOf(way.id, way.beside?.[0] ?? 'silent')).join(' | ')} |`).join('\n')}
+${bootMethods.map((method) => `| ${method.name} | ${exchangeOf(resultOf(method.id, method.beside?.[0] ?? 'silent')).join(' | ')} |`).join('\n')}
 
 Packet captures: \`pxe/testdata/captures\`.
 

@@ -38,14 +38,14 @@ export interface FirmwareAssets {
 }
 
 /** Boots one machine in an isolated network and returns the outcome. */
-export async function runFirmware(run: Run, index: number, site: FirmwareAssets): Promise<RunResult> {
+export async function runFirmware(run: Run, index: number, assets: FirmwareAssets): Promise<RunResult> {
   const number = (index + 1).toString(16).padStart(2, '0');
-  const { way, lan, isStranger } = run;
+  const { way, lan, isUnknownMachine } = run;
   const machine = {
     mac: way.ownMac ?? `52:54:00:98:00:${number}`,
     uuid: `11223344-5566-7788-99aa-bbccddeeff${number}`,
   };
-  const { directory, ukis, signed, loaders, disks } = site;
+  const { directory, ukis, signed, loaders, disks } = assets;
   const { firmware, intent = { kind: 'boot' }, isSigned = false, addressesTo } = way;
   const network = new ProvisioningNetwork(`rackwright-${process.pid}-${index}`);
   try {
@@ -55,20 +55,20 @@ export async function runFirmware(run: Run, index: number, site: FirmwareAssets)
       serverAddress,
       ukis: isSigned ? { ...ukis, amd64: signed } : ukis,
       loaders,
-      machines: isStranger ? [] : [machine.mac],
+      machines: isUnknownMachine ? [] : [machine.mac],
       intent,
       ...(addressesTo === undefined
         ? {}
         : { addresses: { to: addressesTo, path: join(directory, `leases-${number}.jsonl`) } }),
       hidesIpxe: way.hidesIpxe === true,
-      hidesDiscoveryControl: way.asksTwice === true,
+      hidesDiscoveryControl: way.requestsTwice === true,
     };
     const program = join(import.meta.dirname, 'boot-server.ts');
     const server = network.start(process.execPath, [program, JSON.stringify(config)]);
     await server.until('the boot server listens', 30_000, (printed) => printed.includes('boot.listening') || undefined);
     const disk = intent.kind === 'local-disk' ? disks[firmware === 'seabios' ? 'bios' : 'efi'] : [];
     const console = await powerOn(network, directory, { ...machine, firmware, disk });
-    const outcome = isStranger ? await ignored(server) : await waitForOutcome(console, way, lan);
+    const outcome = isUnknownMachine ? await ignored(server) : await waitForOutcome(console, way, lan);
     return { run, ...machine, outcome, console: console.printed, lines: linesOf(server) };
   } finally {
     await network.close();
@@ -106,6 +106,8 @@ async function ignored(server: RunningProgram): Promise<Outcome> {
 }
 
 function linesOf(program: RunningProgram): Record<string, unknown>[] {
-  const whole = program.printed.split('\n').slice(0, -1);
-  return whole.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line) as Record<string, unknown>);
+  const completeLines = program.printed.split('\n').slice(0, -1);
+  return completeLines
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line) as Record<string, unknown>);
 }

@@ -40,13 +40,13 @@ export class RunningProgram {
     return new Promise((resolve, reject) => {
       const leave = () => {
         clearTimeout(timer);
-        this.#listeners.delete(look);
+        this.#listeners.delete(poll);
       };
       const fail = (why: string) => {
         leave();
         reject(new Error(`${what}: ${why}; it printed:\n${this.#printed.slice(-4000)}`));
       };
-      const look = () => {
+      const poll = () => {
         const found = find(this.#printed);
         if (found !== undefined) {
           leave();
@@ -56,8 +56,8 @@ export class RunningProgram {
         }
       };
       const timer = setTimeout(() => fail(`timed out after ${withinMillis} ms`), withinMillis);
-      this.#listeners.add(look);
-      look();
+      this.#listeners.add(poll);
+      poll();
     });
   }
 

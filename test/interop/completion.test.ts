@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 const run = promisify(execFile);
 
 /** Scripts that print each shell's completions for the given words. */
-const askShell = {
+const completionScripts = {
   bash: (words: string) => `
     eval "$(rackwright completion bash)"
     COMP_WORDS=(rackwright ${words} ''); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1))
@@ -36,7 +36,7 @@ describe('completion in real shells', () => {
   it.each(['bash', 'zsh', 'fish'] as const)('offers commands and machines in %s', async (shell) => {
     const env = { PATH: `${folder}:${process.env['PATH'] ?? ''}`, HOME: folder, TERM: 'dumb' };
     const offered = async (words: string) => {
-      const { stdout } = await run(shell, ['-c', askShell[shell](words)], { cwd: folder, env });
+      const { stdout } = await run(shell, ['-c', completionScripts[shell](words)], { cwd: folder, env });
       return stdout.trim().split('\n');
     };
     expect(await offered('journal')).toEqual(expect.arrayContaining(['verify', 'show', 'compact']));

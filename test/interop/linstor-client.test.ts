@@ -29,16 +29,16 @@ afterAll(() => void server.close());
 const python = pythonWith('linstor') ?? 'python3';
 
 /** Evaluates a Python expression in which `c` is LINBIT's client, connected to the simulated controller. */
-async function ask(expression: string): Promise<unknown> {
+async function query(expression: string): Promise<unknown> {
   const { port } = server.address() as AddressInfo;
   const program = `import json, linstor\nwith linstor.Linstor('linstor://127.0.0.1:${port}') as c: print(json.dumps(${expression}))`;
   return JSON.parse((await execa(python, ['-c', program])).stdout) as unknown;
 }
 
 /** Normalizes a request body: the client omits empty values and sends false ones. */
-const essence = (order: object) =>
+const essence = (command: object) =>
   JSON.parse(
-    JSON.stringify(order, (_key, value: unknown) =>
+    JSON.stringify(command, (_key, value: unknown) =>
       ['false', '{}'].includes(JSON.stringify(value)) ? undefined : value,
     ),
   ) as unknown;
@@ -72,7 +72,7 @@ describe('python-linstor and the simulated controller', () => {
       linstorRequests.setPath('n1', 'n2'),
     ],
   ])('sends the same request as Rackwright for %s, and succeeds', async (call, ours) => {
-    expect(await ask(`list({one.is_success() for one in c.${call}})`)).toEqual([true]);
+    expect(await query(`list({one.is_success() for one in c.${call}})`)).toEqual([true]);
     expect(essence(heard)).toEqual(essence(ours));
   });
 
@@ -104,7 +104,7 @@ describe('python-linstor and the simulated controller', () => {
       [['vol1', 'friday', ['n1'], ['SUCCESSFUL']]],
     ],
   ])('reads %s', async (list, expected) => {
-    expect(await ask(`[${list}]`)).toEqual(expected);
+    expect(await query(`[${list}]`)).toEqual(expected);
   });
 
   it.each([
@@ -113,6 +113,6 @@ describe('python-linstor and the simulated controller', () => {
     ['error', "physical_storage_create_device_pool('n1', 'LVM_THIN', ['/dev/a1'], 'data', storage_pool_name='data')"],
     ['warning', "node_evacuate('n1')"],
   ])('parses the recorded %s for %s', async (kind, call) => {
-    expect(await ask(`any(one.is_${kind}() for one in c.${call})`)).toBe(true);
+    expect(await query(`any(one.is_${kind}() for one in c.${call})`)).toBe(true);
   });
 });

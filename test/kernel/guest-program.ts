@@ -9,8 +9,8 @@ export type GuestRequest = { readonly shell: string } | { readonly order: object
 /** With -x, stderr names the command that failed. */
 const runShell = (words: string) => thisNode.run('sh', ['-xc', words], minutes(2));
 
-const runAgentCommand = (order: object) =>
-  runNodeCommand(thisNode, JSON.stringify(order)).catch((thrown: unknown) => ({ failed: String(thrown) }));
+const runAgentCommand = (command: object) =>
+  runNodeCommand(thisNode, JSON.stringify(command)).catch((thrown: unknown) => ({ failed: String(thrown) }));
 
 /** One process serves all requests, because Node takes seconds to start in the guest. */
 console.log('ready');

@@ -90,8 +90,8 @@ export class KernelGuest {
   }
 
   /** Runs a node agent command and returns its result. */
-  order(order: object): Promise<unknown> {
-    return this.#ask({ order });
+  order(command: object): Promise<unknown> {
+    return this.#ask({ order: command });
   }
 
   async stop(): Promise<void> {

@@ -40,12 +40,12 @@ afterAll(() => guest.stop());
 
 const arranged = { taken: [], given: [], obstacles: [] };
 
-const ask = async (order: object) => (await guest.order(order)) as DisksResponse;
+const sendRequest = async (command: object) => (await guest.order(command)) as DisksResponse;
 
 /** Inspects the disks and approves exactly what was found, as an operator would. */
 async function empty(...all: string[]): Promise<DisksResponse> {
-  const { disks } = await ask({ do: 'look', disks: wanted(...all) });
-  return ask({ do: 'empty', disks: wanted(...all), approved: disks.flatMap(({ marks }) => marks) });
+  const { disks } = await sendRequest({ do: 'look', disks: wanted(...all) });
+  return sendRequest({ do: 'empty', disks: wanted(...all), approved: disks.flatMap(({ marks }) => marks) });
 }
 
 describe('the node agent on a real kernel', () => {
@@ -80,7 +80,7 @@ describe('the node agent on a real kernel', () => {
     );
     await guest.shell(`echo ',,' | sfdisk --quiet --label gpt ${diskOf('PARTS')} && mkfs.ext4 -q ${diskOf('PARTS')}1`);
 
-    const { obstacles: shared } = await ask({ do: 'look', disks: wanted('HALF1', 'RAID2') });
+    const { obstacles: shared } = await sendRequest({ do: 'look', disks: wanted('HALF1', 'RAID2') });
     expect(shared.toSorted()).toEqual([
       `md0 also uses ${raid1}, which is not selected`,
       `volume group both also uses ${half2}, which is not selected`,
@@ -176,7 +176,7 @@ describe('the node agent on a real kernel', () => {
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('POOL1', 'POOL2') })).toEqual(arranged);
     expect(Number(await sizeOf())).toBeGreaterThan(before * 1.8);
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('POOL2', 'POOL3') })).toEqual(arranged);
-    expect((await ask({ do: 'look', disks: wanted('POOL1') })).disks[0]?.marks).toEqual([]);
+    expect((await sendRequest({ do: 'look', disks: wanted('POOL1') })).disks[0]?.marks).toEqual([]);
     await guest.shell('echo 3 > /proc/sys/vm/drop_caches && cmp /init /mnt/init');
   });
 
@@ -231,7 +231,7 @@ describe('the node agent on a real kernel', () => {
       state: 'used',
       obstacles: [],
     });
-    expect((await ask({ do: 'look', disks: wanted('Z1') })).disks[0]?.groups).toEqual(['local_z']);
+    expect((await sendRequest({ do: 'look', disks: wanted('Z1') })).disks[0]?.groups).toEqual(['local_z']);
     expect(await guest.order({ do: 'make', pool: { ...thin, group: 'other' }, disks: wanted('Z1') })).toEqual({
       state: 'absent',
       obstacles: [`${diskOf('Z1')} is not empty`],

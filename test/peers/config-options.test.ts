@@ -58,14 +58,14 @@ const patchesFor = (contract: TalosContract) => ({
 describe.each(oracleVersions)('Talos $talos', (version) => {
   const { contract } = version;
   const release = `${contract}.0`;
-  let ask: Oracle;
+  let oracle: Oracle;
   let secrets: TalosSecrets;
 
   beforeAll(async () => {
-    [ask, secrets] = await Promise.all([configOracle(version), createSecrets({ clock, random: trueRandom })]);
+    [oracle, secrets] = await Promise.all([configOracle(version), createSecrets({ clock, random: trueRandom })]);
   });
 
-  const judge = async (yaml: string) => (await ask({ configs: [{ yaml, disks: [disk] }] })).configs[0]!;
+  const evaluate = async (yaml: string) => (await oracle({ configs: [{ yaml, disks: [disk] }] })).configs[0]!;
   const configOf = (role: 'controlplane' | 'worker', variation: Parameters<typeof exampleSpec>[0], bundle = secrets) =>
     renderMachineConfig({ ...exampleRequest(role, exampleSpec({ talos: release, ...variation })), secrets: bundle });
 
@@ -83,7 +83,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
           rack: { registries, patches: patchesFor(contract) },
           machine,
         };
-        const verdict = await judge(configOf(role, variation));
+        const verdict = await evaluate(configOf(role, variation));
         expect(verdict).toMatchObject({ error: '', warnings: [] });
         expect(verdict.understood).toMatchObject({
           installDisks: [exampleDisk.name],
@@ -114,7 +114,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     const cluster = { kubeletSubnets: ['10.0.0.0/25'], etcdSubnets: ['10.0.0.0/26'] };
     const talos = { version: release, schematic: { customization: { extraKernelArgs: ['console=ttyS1'] } } };
     const variation = { cluster, machine: { network: { dhcp: true } }, rack: { talos } };
-    const verdict = await judge(configOf('controlplane', variation, older));
+    const verdict = await evaluate(configOf('controlplane', variation, older));
     expect(verdict).toMatchObject({ error: '', warnings: [] });
     expect(verdict.encoded).toContain(isContractAtLeast(contract, 'v1.14') ? 'aescbc:' : 'aescbcEncryptionSecret:');
     expect(verdict.understood).toMatchObject({

@@ -50,19 +50,19 @@ const bothAuths = [1, clientAuth];
 describe.each(oracleVersions)('Talos $talos', (version) => {
   const { contract } = version;
   const release = `${contract}.0`;
-  let ask: Oracle;
+  let oracle: Oracle;
   let secrets: TalosSecrets;
 
   beforeAll(async () => {
-    [ask, secrets] = await Promise.all([configOracle(version), createSecrets(ports)]);
+    [oracle, secrets] = await Promise.all([configOracle(version), createSecrets(ports)]);
   });
 
   const request = (role: (typeof roles)[number], variation: Parameters<typeof exampleSpec>[0] = {}) => ({
     ...exampleRequest(role, exampleSpec({ talos: release, ...variation })),
     secrets,
   });
-  const judge = async (yaml: string, disks: readonly Disk[] = [exampleDisk]): Promise<ConfigVerdict> => {
-    const { configs } = await ask({ configs: [{ yaml, disks: disks.map(oracleDisk) }] });
+  const evaluate = async (yaml: string, disks: readonly Disk[] = [exampleDisk]): Promise<ConfigVerdict> => {
+    const { configs } = await oracle({ configs: [{ yaml, disks: disks.map(oracleDisk) }] });
     return configs[0]!;
   };
 
@@ -74,27 +74,27 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
         let config = renderMachineConfig(request(role));
         for (const { change } of Object.values(rotationPhases)) {
           config = withCaTrust(config, authority, change(readCaTrust(config, authority), rotation)!);
-          expect(await judge(config)).toMatchObject({ error: '', warnings: [] });
+          expect(await evaluate(config)).toMatchObject({ error: '', warnings: [] });
         }
-        const anew = renderMachineConfig({ ...request(role), secrets: { ...secrets, [authority]: rotation.to } });
-        expect(parseConfigText(config)).toEqual(parseConfigText(anew));
+        const rerendered = renderMachineConfig({ ...request(role), secrets: { ...secrets, [authority]: rotation.to } });
+        expect(parseConfigText(config)).toEqual(parseConfigText(rerendered));
       }
     },
   );
 
   it('accepts a config in which only the NTP servers were replaced', async () => {
     const configOf = (...timeServers: string[]) => renderMachineConfig(request('worker', { network: { timeServers } }));
-    expect(await judge(withTimeServers(configOf(), ['b.lab'])!)).toMatchObject({ error: '', warnings: [] });
+    expect(await evaluate(withTimeServers(configOf(), ['b.lab'])!)).toMatchObject({ error: '', warnings: [] });
     expect(parseConfigText(withTimeServers(configOf('a.lab'), ['b.lab'])!)).toEqual(parseConfigText(configOf('b.lab')));
     expect(withTimeServers(configOf('b.lab'), ['b.lab'])).toBeUndefined();
   });
 
   it.each(matrix)('accepts and correctly parses a $role config with cni $cni and $named', async (row) => {
     const { role, cni, network } = row;
-    const asked = request(role, { cluster: { cni }, network });
-    const verdict = await judge(renderMachineConfig(asked));
+    const renderRequest = request(role, { cluster: { cni }, network });
+    const verdict = await evaluate(renderMachineConfig(renderRequest));
     expect(verdict).toMatchObject({ error: '', warnings: [] });
-    const { machine, spec } = asked;
+    const { machine, spec } = renderRequest;
     const subnets = ['10.0.0.0/24', '!10.0.0.10/32'];
     const { gateway } = spec.network;
     expect(verdict.understood).toMatchObject({
@@ -140,7 +140,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
   });
 
   it('keeps workloads and load balancers off control planes if the rack file says so', async () => {
-    const verdict = await judge(
+    const verdict = await evaluate(
       renderMachineConfig(request('controlplane', { cluster: { scheduleOnControlPlanes: false } })),
     );
     expect(verdict).toMatchObject({
@@ -161,9 +161,9 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       exampleDisk,
     ];
     const expression = installDiskExpression(installDiskSelector(exampleDisk, 'node-1'));
-    const { matches } = await ask({ matches: [{ expression, disks: like.map(oracleDisk) }] });
+    const { matches } = await oracle({ matches: [{ expression, disks: like.map(oracleDisk) }] });
     expect(matches).toEqual([{ error: '', disks: [exampleDisk.name] }]);
-    const verdict = await judge(renderMachineConfig(request('worker')), like);
+    const verdict = await evaluate(renderMachineConfig(request('worker')), like);
     expect(verdict.understood).toHaveProperty('installDisks', [exampleDisk.name]);
   });
 
@@ -176,9 +176,9 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       const { wwid: _, ...disk } = { ...exampleDisk, serial };
       const disks = [oracleDisk(disk)];
       const expression = installDiskExpression(installDiskSelector(disk, 'node-1'));
-      const { matches } = await ask({ matches: [{ expression, disks }] });
+      const { matches } = await oracle({ matches: [{ expression, disks }] });
       expect(matches, serial).toEqual([{ error: '', disks: [disk.name] }]);
-      const verdict = await judge(renderMachineConfig({ ...request('worker'), installDisk: disk }), [disk]);
+      const verdict = await evaluate(renderMachineConfig({ ...request('worker'), installDisk: disk }), [disk]);
       expect(verdict, serial).toMatchObject({ error: '', understood: { installDisks: [disk.name] } });
     }
   });
@@ -187,7 +187,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     for (const other of talosContracts) {
       for (const role of roles) {
         const yaml = renderMachineConfig(request(role, { talos: `${other}.0` }));
-        const { error } = await judge(yaml);
+        const { error } = await evaluate(yaml);
         if (isContractAtLeast(contract, other)) expect(error, other).toBe('');
         else expect(error, other).toMatch(/not registered|unknown keys/);
       }
@@ -199,7 +199,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       talos: release,
       cluster: { cni: 'flannel', serviceSubnet: '10.96.0.0/12', scheduleOnControlPlanes: false },
     });
-    const { generated } = await ask({
+    const { generated } = await oracle({
       contract: version.talos,
       secrets: renderSecretsFile(secrets),
       generate: { clusterName: spec.name, endpoint: 'https://10.0.0.10:6443', kubernetesVersion: '1.34.1' },
@@ -235,7 +235,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
         const files = texts.map((content) => [{ content, mountPath: '/etc/file' }]);
         const plugins = trees.map((configuration) => [{ name: 'plugin', configuration }]);
         const documents = [...files.map(extensionService), ...plugins.map(admissionControl)];
-        const { configs } = await ask({
+        const { configs } = await oracle({
           configs: documents.map((document) => ({ yaml: renderConfigText([document]), disks: [] })),
         });
         const read = configs.map(({ encoded }) => parseConfigText(encoded)[0]);
@@ -264,12 +264,12 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     }
     for (const [change, yaml, error] of broken) {
       expect(yaml, change).not.toBe(good);
-      expect((await judge(yaml)).error, change).toMatch(error);
+      expect((await evaluate(yaml)).error, change).toMatch(error);
     }
   });
 
   it('parses our secrets and signs with their CAs', async () => {
-    const answer = await ask({ secrets: renderSecretsFile(secrets) });
+    const answer = await oracle({ secrets: renderSecretsFile(secrets) });
     const authority = { isCA: true, hours: 87_600, keyUsage: 33, extKeyUsages: bothAuths, commonName: '' };
     const ecdsa = { ...authority, keyAlgorithm: 'ECDSA, EC PRIVATE KEY' };
     expect(answer.secrets).toMatchObject({
@@ -286,7 +286,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
   it('issues an admin certificate with the same roles, usages, lifetime and key type as ours', async () => {
     const keys = await createAdminKeys(secrets, ports);
     const talosconfig = renderTalosconfig({ cluster: 'rack-1', endpoints: ['10.0.0.11'], keys });
-    const answer = await ask({ secrets: renderSecretsFile(secrets), talosconfig });
+    const answer = await oracle({ secrets: renderSecretsFile(secrets), talosconfig });
     expect(answer.talosconfig).toMatchObject({ error: '', context: 'rack-1', endpoints: ['10.0.0.11'] });
     expect(answer.talosconfig?.client).toEqual(answer.secrets?.signedAdmin);
     expect(answer.talosconfig?.client).toMatchObject({ organizations: ['os:admin'], extKeyUsages: [clientAuth] });
@@ -296,7 +296,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
     const keys = await createAdminKeys(await createSecrets(ports), ports);
     const talosconfig = renderTalosconfig({ cluster: 'x', endpoints: [], keys: { ...keys, ca: secrets.osCa.crt } });
     const broken = renderSecretsFile(secrets).replace(/ {4}secretboxencryptionsecret: .*\n/, '');
-    const answer = await ask({ secrets: broken, talosconfig });
+    const answer = await oracle({ secrets: broken, talosconfig });
     expect(answer.talosconfig?.error).toMatch(/unknown authority/);
     expect(answer.secrets?.error).toMatch(/secretboxencryptionsecret/);
   });

@@ -76,8 +76,8 @@ const run = promisify(execFile);
 export async function configOracle({ modfile, tags }: OracleVersion): Promise<Oracle> {
   const binary = await buildGo('config-oracle', { modfile, tags });
   return async (request) => {
-    const asked = run(binary, { maxBuffer: 64 * 1024 * 1024 });
-    asked.child.stdin?.end(JSON.stringify(request));
-    return JSON.parse((await asked).stdout) as OracleAnswer;
+    const running = run(binary, { maxBuffer: 64 * 1024 * 1024 });
+    running.child.stdin?.end(JSON.stringify(request));
+    return JSON.parse((await running).stdout) as OracleAnswer;
   };
 }

@@ -61,14 +61,15 @@ const newerFields = (name: DocumentKindName, contract: TalosContract) =>
 
 describe.each(oracleVersions)('documents of Talos $talos', (version) => {
   const { contract } = version;
-  let ask: Oracle;
+  let oracle: Oracle;
 
   beforeAll(async () => {
-    ask = await configOracle(version);
+    oracle = await configOracle(version);
   });
 
-  const judge = async (documents: readonly PlainDocument[]): Promise<readonly ConfigVerdict[]> =>
-    (await ask({ configs: documents.map((document) => ({ yaml: renderConfigText([document]), disks: [] })) })).configs;
+  const evaluate = async (documents: readonly PlainDocument[]): Promise<readonly ConfigVerdict[]> =>
+    (await oracle({ configs: documents.map((document) => ({ yaml: renderConfigText([document]), disks: [] })) }))
+      .configs;
   const has = (name: DocumentKindName) => isContractAtLeast(contract, kindOf(name).since);
   const missing = (name: DocumentKindName) => newerFields(name, contract);
 
@@ -77,7 +78,7 @@ describe.each(oracleVersions)('documents of Talos $talos', (version) => {
     const documents = rows.map(({ name, fields }) =>
       configDocument(contract, name, fields as DocumentFields<typeof name>),
     );
-    const verdicts = await judge(documents);
+    const verdicts = await evaluate(documents);
     const wrong = verdicts.flatMap(({ error, encoded }, index) => {
       const isTaken = error === '' || missesOthers.test(error);
       const [understood] = isTaken ? parseConfigText(encoded) : [];
@@ -103,7 +104,9 @@ describe.each(oracleVersions)('documents of Talos $talos', (version) => {
       );
     const rows = [...later, ...withLaterField];
     expect(rows.length > 0).toBe(true);
-    const verdicts = await judge(rows.map(({ name, fields }) => ({ apiVersion: 'v1alpha1', kind: name, ...fields })));
+    const verdicts = await evaluate(
+      rows.map(({ name, fields }) => ({ apiVersion: 'v1alpha1', kind: name, ...fields })),
+    );
     const taken = rows.flatMap(({ name, fields }, index) => {
       const { error } = verdicts[index]!;
       return unknownTo.test(error) ? [] : [{ name, fields, error }];

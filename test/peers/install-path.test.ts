@@ -84,7 +84,7 @@ describe("an install on a node built from Go's TLS and gRPC and Talos' machinery
       ...nodeWorld,
       host: { ...nodeWorld.host, isClockSynchronized: async () => true },
       clock: scaledClock(nodeWorld.clock, speed),
-      askHttp: async () => ({ status: 200, headers: {}, text: '' }),
+      fetchHttp: async () => ({ status: 200, headers: {}, text: '' }),
     };
     const overrides = [parseOverride('network-between=the clock of this test runs fast', ['cp-1'])];
     const approval: Approval = { yes: true, confirm: [], ask: async () => 'no' };
@@ -93,7 +93,7 @@ describe("an install on a node built from Go's TLS and gRPC and Talos' machinery
         steps: async (open) => untilKubeconfig(await unpreparedPlan(open)),
         async propose(open) {
           const stepsOf = await fullInstall(open);
-          const planOf = (site: InstallDeps) => untilKubeconfig(stepsOf(site));
+          const planOf = (deps: InstallDeps) => untilKubeconfig(stepsOf(deps));
           return proposeInstall(open, {
             overrides,
             discoveryTimeout: minutes(2),

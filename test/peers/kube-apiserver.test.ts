@@ -61,8 +61,8 @@ const configMap = (name: string, data: Record<string, string>, namespace = 'defa
   metadata: { name, namespace },
   data,
 });
-const faultOf = async (asked: Promise<unknown>): Promise<Fault> =>
-  asked.then(
+const faultOf = async (pending: Promise<unknown>): Promise<Fault> =>
+  pending.then(
     () => Promise.reject(new Error('no fault')),
     (thrown: unknown) => (thrown instanceof Fault ? thrown : Promise.reject(thrown as Error)),
   );
@@ -260,9 +260,9 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     const kube: UseKube = (use) => use(client);
     const spec = (cni: 'flannel' | 'none') =>
       ({ cluster: { cni }, machines: [{ name: 'node-1', address: '10.0.0.11' }] }) as unknown as RackSpec;
-    const ask = (step: Step) => step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
-    const nodes = (cni: 'flannel' | 'none') => ask(checkNodes({ kube, spec: spec(cni), after: [] }));
-    const systemPods = () => ask(checkSystemPods({ kube, bootstrapObjects: async () => [], after: [] }));
+    const checkStep = (step: Step) => step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
+    const nodes = (cni: 'flannel' | 'none') => checkStep(checkNodes({ kube, spec: spec(cni), after: [] }));
+    const systemPods = () => checkStep(checkSystemPods({ kube, bootstrapObjects: async () => [], after: [] }));
     const node = (unschedulable: boolean): KubeObject => ({
       apiVersion: 'v1',
       kind: 'Node',

@@ -15,17 +15,17 @@ const main = { inline: { version: 'v1alpha1', machine: { type: 'worker' } } };
 
 describe.each(oracleVersions)('Talos $talos', (version) => {
   const pieces = version.contract === 'v1.11' ? [logs] : [logs, ...network];
-  let ask: Oracle;
+  let oracle: Oracle;
   beforeAll(async () => {
-    ask = await configOracle(version);
+    oracle = await configOracle(version);
   });
-  const judge = async (parts: typeof pieces) =>
-    (await ask({ contract: version.contract, configs: [{ yaml: renderMaintenanceConfig(parts), disks: [] }] }))
+  const evaluate = async (parts: typeof pieces) =>
+    (await oracle({ contract: version.contract, configs: [{ yaml: renderMaintenanceConfig(parts), disks: [] }] }))
       .configs[0];
 
   it('accepts a maintenance config, which contains nothing that installs a machine', async () => {
     expect(checkMaintenanceConfig(pieces, `${version.contract}.0`)).toEqual([]);
-    const verdict = await judge(pieces);
+    const verdict = await evaluate(pieces);
     expect([verdict?.error, verdict?.encoded.match(/^kind: /gm)?.length]).toEqual(['', pieces.length]);
     // Talos reads the machine's settings from the main document.
     expect(verdict?.understood).toBeUndefined();
@@ -33,6 +33,6 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
 
   it('finds a main document in every config that Rackwright rejects for having one', async () => {
     expect(checkMaintenanceConfig([main], `${version.contract}.0`)).toHaveLength(1);
-    expect((await judge([main as never]))?.encoded).toContain('machine:');
+    expect((await evaluate([main as never]))?.encoded).toContain('machine:');
   });
 });

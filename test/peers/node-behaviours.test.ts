@@ -28,7 +28,7 @@ for (const { name, isConfigured, isOld } of [
       return {
         ...{ address, port: node.port, largestRequestBytes },
         keys: isConfigured ? await createAdminKeys({ osCa: authority }, ports) : undefined,
-        strangersKeys: await strangers(),
+        untrustedKeys: await strangers(),
         failingImage: 'bad',
         changeDisks() {
           node.order(isThere ? { destroy: 'sdz' } : { create: 'sdz' });
@@ -52,7 +52,7 @@ for (const { name, isConfigured, isOld } of [
       return {
         ...{ address: lone.address, port: 50_000, largestRequestBytes },
         keys: isConfigured ? lone.keys : undefined,
-        strangersKeys: await strangers(),
+        untrustedKeys: await strangers(),
         ...(isConfigured && at >= 2 ? { failingImage: image } : {}),
         changeDisks() {
           const [first] = lone.disks;

@@ -29,7 +29,7 @@ export interface NodeUnderTest {
   /** The client credentials that it accepts, or `undefined` in maintenance mode. */
   readonly keys: TalosKeys | undefined;
   /** Credentials of another cluster. */
-  readonly strangersKeys: TalosKeys;
+  readonly untrustedKeys: TalosKeys;
   /** 4 MiB for the maintenance server before 1.13. */
   readonly largestRequestBytes: number;
   /** An upgrade with this image ends with a non-zero exit code. */
@@ -125,7 +125,7 @@ export function describeNode(name: string, start: () => Promise<NodeUnderTest>):
       expect(await shake({})).toMatch(isOpen ? /^h2 served/ : /^refused .*CERTIFICATE_REQUIRED/);
       if (node.keys === undefined) return;
       expect(await shake(secure(node.keys))).toMatch(/^h2 served/);
-      expect(await shake(secure(node.strangersKeys))).toMatch(/^refused/);
+      expect(await shake(secure(node.untrustedKeys))).toMatch(/^refused/);
     });
 
     it('omits the response metadata for a call that names no node', async () => {
@@ -239,11 +239,11 @@ export function describeNode(name: string, start: () => Promise<NodeUnderTest>):
     it('reports a failed installer by exit code, with the status OK', async () => {
       if (node.failingImage === undefined) return;
       const containerd = { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_SYSTEM };
-      const told = await stream(LifecycleService.method.upgrade, {
+      const progress = await stream(LifecycleService.method.upgrade, {
         containerd,
         source: { imageName: node.failingImage },
       });
-      const { response } = told.at(-1)?.progress ?? {};
+      const { response } = progress.at(-1)?.progress ?? {};
       expect(response).toMatchObject({ case: 'exitCode' });
       expect(response?.value).not.toBe(0);
     });

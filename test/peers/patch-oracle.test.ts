@@ -28,12 +28,12 @@ const accepted: readonly {
 
 describe.each(patchOracles)('Talos $talos', (version) => {
   const { minor } = version;
-  let ask: PatchOracle;
+  let oracle: PatchOracle;
   let fields: FieldTable;
 
   beforeAll(async () => {
-    ask = await patchOracle(version);
-    fields = (await ask({ kinds: allKinds })).fields!;
+    oracle = await patchOracle(version);
+    fields = (await oracle({ kinds: allKinds })).fields!;
   });
 
   const ours = ({ config, patches }: PatchCase): { text: string; refusal: string } => {
@@ -49,7 +49,7 @@ describe.each(patchOracles)('Talos $talos', (version) => {
 
   const compare = async (cases: readonly PatchCase[]) => {
     const made = cases.map(ours);
-    const { patches } = await ask({ patches: cases.map((one, at) => ({ ...one, ours: made[at]!.text })) });
+    const { patches } = await oracle({ patches: cases.map((one, at) => ({ ...one, ours: made[at]!.text })) });
     let agreed = 0;
     for (const [at, verdict] of patches.entries()) {
       const { text, refusal } = made[at]!;

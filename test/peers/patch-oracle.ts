@@ -52,8 +52,8 @@ const run = promisify(execFile);
 export async function patchOracle({ modfile }: (typeof patchOracles)[number]): Promise<PatchOracle> {
   const binary = await buildGo('patch-oracle', { modfile });
   return async (request) => {
-    const asked = run(binary, { maxBuffer: 256 * 1024 * 1024 });
-    asked.child.stdin?.end(JSON.stringify(request));
-    return JSON.parse((await asked).stdout) as PatchOracleAnswer;
+    const running = run(binary, { maxBuffer: 256 * 1024 * 1024 });
+    running.child.stdin?.end(JSON.stringify(request));
+    return JSON.parse((await running).stdout) as PatchOracleAnswer;
   };
 }

@@ -28,17 +28,17 @@ const ports = { clock, random: trueRandom };
 const contractOf = (talos: string) => talos.split('.').slice(0, 2).join('.');
 
 describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
-  let ask: PkiOracle;
+  let oracle: PkiOracle;
   let secrets: TalosSecrets;
   beforeAll(async () => {
-    [ask, secrets] = await Promise.all([pkiOracle(version), createSecrets(ports)]);
+    [oracle, secrets] = await Promise.all([pkiOracle(version), createSecrets(ports)]);
   });
-  const created = async (contract = contractOf(version.talos)) => (await ask({ contract, create: true })).created!;
+  const created = async (contract = contractOf(version.talos)) => (await oracle({ contract, create: true })).created!;
 
   it('match ours: every CA, and the Talos and Kubernetes admin certificates', async () => {
     const theirs = await created();
     const keys = await createAdminKeys(secrets, ports);
-    const answer = await ask({
+    const answer = await oracle({
       secrets: renderSecretsFile(secrets),
       talosconfig: renderTalosconfig({ cluster: 'rack-1', endpoints: ['10.0.0.11'], keys }),
       kubeconfig: await createAdminKubeconfig(
@@ -69,7 +69,7 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
     expect(read.aescbcEncryptionSecret !== undefined).toBe(contract === 'v1.2');
     const written = renderSecretsFile(read);
     expect(parse(written)).toEqual(parse(theirs.secrets));
-    const answer = await ask({ secrets: written });
+    const answer = await oracle({ secrets: written });
     expect(answer.secrets).toMatchObject({ error: '', authorities: theirs.authorities, rewritten: theirs.secrets });
     const { contexts, context } = parseTalosconfig(theirs.talosconfig);
     expect({ context, contexts }).toMatchObject({ context: 'rack-1', contexts: [{ endpoints: ['10.0.0.11'] }] });
@@ -82,7 +82,7 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
   it('let Rackwright sign client certificates of any role that Talos accepts', async () => {
     const read = parseSecretsFile((await created()).secrets);
     const keys = await createClientKeys(read, { roles: ['os:reader', 'os:etcd:backup'], hours: 1 }, ports);
-    const answer = await ask({ talosconfig: renderTalosconfig({ cluster: 'c', endpoints: [], keys }) });
+    const answer = await oracle({ talosconfig: renderTalosconfig({ cluster: 'c', endpoints: [], keys }) });
     expect(answer.talosconfig?.contexts['c']).toMatchObject({
       error: '',
       client: { subject: 'O=os:etcd:backup+O=os:reader', seconds: 3600 },
@@ -93,7 +93,7 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
     const theirs = await created();
     const keys = await createAdminKeys(secrets, ports);
     const merged = mergeTalosconfig(theirs.talosconfig, { cluster: 'rack-1', endpoints: ['10.0.0.12'], keys });
-    const { talosconfig } = await ask({ talosconfig: merged.text });
+    const { talosconfig } = await oracle({ talosconfig: merged.text });
     expect(talosconfig).toMatchObject({
       context: 'rack-1-1',
       contexts: {
@@ -115,7 +115,7 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
       [late, /expired/, 'talos/client-certificate-expired'],
       [foreign, /unknown authority/, 'talos/client-certificate-unusable'],
     ] as const) {
-      const { talosconfig } = await ask({ talosconfig: renderTalosconfig({ cluster: 'c', endpoints: [], keys }) });
+      const { talosconfig } = await oracle({ talosconfig: renderTalosconfig({ cluster: 'c', endpoints: [], keys }) });
       expect(talosconfig?.contexts['c']?.error).toMatch(theirs);
       expect(() => checkTalosKeys(keys, clock)).toThrow(expect.objectContaining({ code: ours }));
     }
@@ -124,9 +124,9 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
   it('are rejected by both for a mismatched key or a missing part', async () => {
     const other = parseSecretsFile((await created()).secrets);
     const mixed = { ...secrets, osCa: { crt: secrets.osCa.crt, key: other.osCa.key } };
-    expect((await ask({ secrets: renderSecretsFile(mixed) })).secrets?.error).toMatch(/key/);
+    expect((await oracle({ secrets: renderSecretsFile(mixed) })).secrets?.error).toMatch(/key/);
     expect(() => checkSecrets(mixed, clock)).toThrow(/key does not match its certificate/);
-    const whole = renderSecretsFile(secrets);
+    const complete = renderSecretsFile(secrets);
     const parts = [
       / {4}id: .*\n/,
       / {4}bootstraptoken: .*\n/,
@@ -135,9 +135,9 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
       / {8}key: .*\n/,
     ];
     for (const part of parts) {
-      const broken = whole.replace(part, '');
-      expect(broken).not.toBe(whole);
-      expect((await ask({ secrets: broken })).secrets?.error, String(part)).not.toBe('');
+      const broken = complete.replace(part, '');
+      expect(broken).not.toBe(complete);
+      expect((await oracle({ secrets: broken })).secrets?.error, String(part)).not.toBe('');
       expect(() => parseSecretsFile(broken), String(part)).toThrow(
         expect.objectContaining({ code: 'talos/secrets-invalid' }),
       );
@@ -147,11 +147,11 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
 
 describe('encrypted secrets', () => {
   it('interoperate with age in both directions, using the key file format of SOPS and age-keygen', async () => {
-    const ask = await pkiOracle(pkiOracleVersions[2]);
+    const oracle = await pkiOracle(pkiOracleVersions[2]);
     const identity = await createAgeIdentity();
     const text = 'cluster: {}\n# 32 grüße\n'.repeat(5000);
     const identities = `# created: 2026-01-01T00:00:00Z\n# public key: age1…\n${identity}\n`;
-    const { age } = await ask({ age: { identities, sealed: await encryptSecrets(text, identity), text } });
+    const { age } = await oracle({ age: { identities, sealed: await encryptSecrets(text, identity), text } });
     expect(age?.opened).toBe(text);
     expect(age?.recipient).toMatch(/^age1/);
     expect(await decryptSecrets(age!.sealed, identities)).toBe(text);

@@ -62,8 +62,8 @@ const run = promisify(execFile);
 export async function pkiOracle({ modfile, tags }: (typeof pkiOracleVersions)[number]): Promise<PkiOracle> {
   const binary = await buildGo('pki-oracle', { modfile, tags });
   return async (request) => {
-    const asked = run(binary, { maxBuffer: 64 * 1024 * 1024 });
-    asked.child.stdin?.end(JSON.stringify(request));
-    return JSON.parse((await asked).stdout) as PkiAnswer;
+    const running = run(binary, { maxBuffer: 64 * 1024 * 1024 });
+    running.child.stdin?.end(JSON.stringify(request));
+    return JSON.parse((await running).stdout) as PkiAnswer;
   };
 }

@@ -78,11 +78,11 @@ async function refusalOf(object: KubeObject): Promise<string | undefined> {
 
 describe('the real kube-apiserver', { timeout: 300_000 }, () => {
   /** Most objects do not depend on the node count, and are checked only once. */
-  const asked = new Set<string>();
+  const queried = new Set<string>();
   const isNew = (object: KubeObject) => {
     const text = JSON.stringify(object);
-    const isKnown = asked.has(text);
-    asked.add(text);
+    const isKnown = queried.has(text);
+    queried.add(text);
     return !isKnown;
   };
 

@@ -11,7 +11,7 @@ type Tree = Record<string, unknown>;
 /**
  * Validates rack files with Python's jsonschema, and returns the error paths of each. They are empty for a valid file.
  */
-function judge(rackFiles: readonly unknown[]): readonly (readonly string[])[] {
+function evaluate(rackFiles: readonly unknown[]): readonly (readonly string[])[] {
   const script = `
 import json, sys
 from jsonschema import Draft202012Validator
@@ -29,7 +29,7 @@ const example = (name: string) =>
 
 describe('the JSON Schema of the rack file, with an independent validator', () => {
   it('is a valid schema and accepts the examples', () => {
-    expect(judge([example('three-nodes'), example('storage-rack')])).toEqual([[], []]);
+    expect(evaluate([example('three-nodes'), example('storage-rack')])).toEqual([[], []]);
   });
 
   it('reports errors at the right path', () => {
@@ -41,7 +41,7 @@ describe('the JSON Schema of the rack file, with an independent validator', () =
     const machine = (rack: Tree) => (rack['machines'] as Tree[])[0]!;
     const classes = (rack: Tree) => rack['classes'] as Record<string, Tree>;
     expect(
-      judge([
+      evaluate([
         change((rack) => delete rack['network']),
         change((rack) => Object.assign(rack, { netwrk: {} })),
         change((rack) => Object.assign(machine(rack), { role: 'boss' })),

@@ -129,16 +129,16 @@ const blocks = 'a|;|a;a||;|;||; a|b;a |b;a| b;a| b ;a\tb|c;a|\tb;a\r|b;a|b|||;é
 const scalars = [...words.split(' '), ...spaced, ...times, ...blocks];
 
 describe('renderSchematic', () => {
-  let ask: PkiOracle;
+  let oracle: PkiOracle;
   beforeAll(async () => {
-    ask = await pkiOracle(pkiOracleVersions[2]);
+    oracle = await pkiOracle(pkiOracleVersions[2]);
   });
 
   it('encodes each string as go-yaml does', async () => {
     const asked = scalars.map(
       (value): Schematic => ({ customization: { extraKernelArgs: [value], meta: [{ key: 1, value }] } }),
     );
-    const answer = await ask({ schematics: asked });
+    const answer = await oracle({ schematics: asked });
     expect(answer.schematics).toHaveLength(scalars.length);
     for (const [at, schematic] of asked.entries()) {
       expect(renderSchematic(schematic), JSON.stringify(scalars[at])).toBe(answer.schematics?.[at]);
@@ -147,7 +147,7 @@ describe('renderSchematic', () => {
 
   it('encodes every schematic as Image Factory does', async () => {
     const asked = fc.sample(schematics, 3000);
-    const answer = await ask({ schematics: asked });
+    const answer = await oracle({ schematics: asked });
     for (const [at, schematic] of asked.entries()) {
       expect(renderSchematic(schematic), JSON.stringify(schematic)).toBe(answer.schematics?.[at]);
     }

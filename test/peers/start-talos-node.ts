@@ -29,7 +29,7 @@ export interface Node {
   readonly fingerprint: string;
   /** Resolves with the next request, and waits for one if necessary. */
   heard(): Promise<ReceivedRequest>;
-  order(order: { create: string } | { destroy: string } | { reboot: true }): void;
+  order(command: { create: string } | { destroy: string } | { reboot: true }): void;
   /** Stops the node, and returns the requests that were not read yet. */
   stop(): Promise<readonly ReceivedRequest[]>;
 }

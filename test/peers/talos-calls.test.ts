@@ -308,7 +308,7 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
         client.checkHealth({
           controlPlanes: ['10.0.0.11'],
           workers,
-          patience: seconds(5),
+          waitTimeout: seconds(5),
           onMessage: (message) => messages.push(message),
         }),
       );
@@ -424,8 +424,8 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
   });
 
   it('a pinned certificate in maintenance mode accepts only that machine', async () => {
-    const stranger = await createCa({ kind: 'ed25519' }, ports);
-    const [right, wrong] = await Promise.all([startTalosNode(authority, false), startTalosNode(stranger, false)]);
+    const untrustedCa = await createCa({ kind: 'ed25519' }, ports);
+    const [right, wrong] = await Promise.all([startTalosNode(authority, false), startTalosNode(untrustedCa, false)]);
     const at = { address, port: right.port };
     const { fingerprint } = await probeCertificate(at);
     expect(fingerprint).toBe(right.fingerprint);

@@ -72,55 +72,55 @@ describe.each(talosClientReleases)(
 
     it('in maintenance mode: reads hardware as protobuf, nothing sensitive, and only what this release allows without a certificate', async () => {
       config = await lab.config('cp-1');
-      const stranger = await connect(lab.leased('cp-1'), false);
-      expect(saw(await stranger.ask('list', { asked: disks }))).toMatchObject([
+      const untrusted = await connect(lab.leased('cp-1'), false);
+      expect(saw(await untrusted.ask('list', { asked: disks }))).toMatchObject([
         { id: 'loop0', spec: { readonly: true, size: 78_643_200 } },
         { id: 'nvme0n1', spec: { serial: 'cp-1-disk-0', size: 480_000_000_000, transport: 'nvme' } },
         { id: 'nvme1n1', spec: { serial: 'cp-1-disk-1' } },
       ]);
-      expect(saw(await stranger.ask('get', { asked: status }))).toMatchObject({
+      expect(saw(await untrusted.ask('get', { asked: status }))).toMatchObject({
         spec: { stage: 'maintenance', status: { ready: true, unmetConditions: [] } },
       });
       const links = { namespace: 'network', type: 'LinkStatuses.net.talos.dev', id: 'eth0' };
-      expect(saw(await stranger.ask('get', { asked: links }))).toMatchObject({
+      expect(saw(await untrusted.ask('get', { asked: links }))).toMatchObject({
         spec: { type: 'ether', hardwareAddr: '52:54:00:60:00:10', operationalState: 'up', linkState: true },
       });
       const addresses = { namespace: 'network', type: 'AddressStatuses.net.talos.dev' };
-      expect(saw(await stranger.ask('list', { asked: addresses }))).toMatchObject([
+      expect(saw(await untrusted.ask('list', { asked: addresses }))).toMatchObject([
         { spec: { address: `${lab.leased('cp-1')}/16`, linkName: 'eth0', family: 'inet4' } },
         {},
       ]);
       const systemDisk = { namespace: 'runtime', type: 'SystemDisks.block.talos.dev', id: 'system-disk' };
-      expect(saw(await stranger.ask('get', { asked: systemDisk }))).toBe('not found');
-      expect(saw(await stranger.ask('watch', { asked: { ...systemDisk, count: 1 } }))).toMatchObject([
+      expect(saw(await untrusted.ask('get', { asked: systemDisk }))).toBe('not found');
+      expect(saw(await untrusted.ask('watch', { asked: { ...systemDisk, count: 1 } }))).toMatchObject([
         { event: 'Destroyed', id: 'system-disk' },
       ]);
       expect(
-        (saw(await stranger.ask('watch', { asked: { ...disks, count: 4 } })) as SeenResource[]).map(eventOf),
+        (saw(await untrusted.ask('watch', { asked: { ...disks, count: 4 } })) as SeenResource[]).map(eventOf),
       ).toEqual(['Created loop0', 'Created nvme0n1', 'Created nvme1n1', 'Bootstrapped ']);
       const secret = { namespace: 'config', type: 'MachineConfigs.config.talos.dev', id: 'v1alpha1' };
-      expect(await stranger.ask('get', { asked: secret })).toMatchObject({ code: 'PermissionDenied' });
+      expect(await untrusted.ask('get', { asked: secret })).toMatchObject({ code: 'PermissionDenied' });
       for (const call of ['version', 'services', 'dmesg', 'files', 'time']) {
-        expect([call, (await stranger.ask(call)).code]).toEqual([call, isNew ? undefined : 'Unimplemented']);
+        expect([call, (await untrusted.ask(call)).code]).toEqual([call, isNew ? undefined : 'Unimplemented']);
       }
-      const events = await stranger.ask('events', { asked: { tail: -1, count: 1 } });
+      const events = await untrusted.ask('events', { asked: { tail: -1, count: 1 } });
       expect(events.code).toBe(isNew ? undefined : 'Unimplemented');
-      expect((await stranger.ask('reset', { asked: {} })).code).toBe(isNew ? 'PermissionDenied' : 'Unimplemented');
-      expect((await stranger.ask('bootstrap')).code).toBe(isNew ? 'PermissionDenied' : 'Unimplemented');
-      expect((await stranger.ask('etcdMembers')).code).toBe('Unimplemented');
-      const dry = await stranger.ask('apply', { asked: { config, mode: 'AUTO', dryRun: true } });
+      expect((await untrusted.ask('reset', { asked: {} })).code).toBe(isNew ? 'PermissionDenied' : 'Unimplemented');
+      expect((await untrusted.ask('bootstrap')).code).toBe(isNew ? 'PermissionDenied' : 'Unimplemented');
+      expect((await untrusted.ask('etcdMembers')).code).toBe('Unimplemented');
+      const dry = await untrusted.ask('apply', { asked: { config, mode: 'AUTO', dryRun: true } });
       expect(saw(dry)).toMatchObject({ messages: [{ mode: isNew ? 'NO_REBOOT' : 'AUTO' }] });
       const broken = config.replace('debug: false', 'debugging: false');
-      expect(await stranger.ask('apply', { asked: { config: broken, mode: 'AUTO' } })).toMatchObject({
+      expect(await untrusted.ask('apply', { asked: { config: broken, mode: 'AUTO' } })).toMatchObject({
         code: 'InvalidArgument',
       });
-      const staged = await stranger.ask('apply', { asked: { config, mode: 'STAGED' } });
+      const staged = await untrusted.ask('apply', { asked: { config, mode: 'STAGED' } });
       expect(staged.code).toBe(isNew ? undefined : 'Unimplemented');
     });
 
     it('installs a node, bootstraps it once, and other nodes join', async () => {
-      const stranger = await connect(lab.leased('cp-1'), false);
-      const applied = saw(await stranger.ask('apply', { asked: { config, mode: 'AUTO' } })) as Reply<object>;
+      const untrusted = await connect(lab.leased('cp-1'), false);
+      const applied = saw(await untrusted.ask('apply', { asked: { config, mode: 'AUTO' } })) as Reply<object>;
       expect(applied.messages).toEqual([isNew ? { mode: 'NO_REBOOT' } : { mode: 'AUTO' }]);
       const talos = await connect(lab.address('cp-1'));
       const services = await until<Reply<{ services: { id: string; state: string }[] }>>(
@@ -306,10 +306,10 @@ describe.each(talosClientReleases)(
       expect(saw(await talos.ask('reset', { asked }))).toMatchObject({
         messages: [{ actorId: expect.any(String) as string }],
       });
-      const stranger = await connect(lab.leased('cp-3'), false);
-      await until<SeenResource>(stranger, 'get', ({ spec }) => spec['stage'] === 'maintenance', status);
+      const untrusted = await connect(lab.leased('cp-3'), false);
+      await until<SeenResource>(untrusted, 'get', ({ spec }) => spec['stage'] === 'maintenance', status);
       const systemDisk = { namespace: 'runtime', type: 'SystemDisks.block.talos.dev', id: 'system-disk' };
-      expect(saw(await stranger.ask('get', { asked: systemDisk }))).toMatchObject({ spec: { diskID: 'nvme0n1' } });
+      expect(saw(await untrusted.ask('get', { asked: systemDisk }))).toMatchObject({ spec: { diskID: 'nvme0n1' } });
       const other = await connect(lab.address('cp-1'));
       const members = (saw(await other.ask('etcdMembers')) as Reply<{ members: { hostname: string }[] }>).messages[0]
         ?.members;

@@ -16,13 +16,13 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
   let maintenance: Node;
   let configured: Node;
   let keys: TalosKeys;
-  let strangersKeys: TalosKeys;
+  let untrustedKeys: TalosKeys;
 
   beforeAll(async () => {
     const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     const other = await createCa({ kind: 'ed25519', organization: 'talos' }, ports);
     keys = await createAdminKeys({ osCa: authority }, ports);
-    strangersKeys = await createAdminKeys({ osCa: other }, ports);
+    untrustedKeys = await createAdminKeys({ osCa: other }, ports);
     maintenance = await startTalosNode(authority, false);
     configured = await startTalosNode(authority, true);
   });
@@ -112,7 +112,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     for (let attempt = 0; attempt < 20; attempt++) {
       await expect(observeTalos({ address, port })).rejects.toMatchObject({ code: 'talos/configured-by-others' });
     }
-    await expect(observeTalos({ address, port, keys: strangersKeys })).rejects.toMatchObject({
+    await expect(observeTalos({ address, port, keys: untrustedKeys })).rejects.toMatchObject({
       code: 'talos/foreign-certificate',
     });
     expect(await observeTalos({ address, port, keys })).toMatchObject({ mode: 'configured', version: 'v1.13.9' });

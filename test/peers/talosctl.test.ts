@@ -16,11 +16,11 @@ let folder = '';
 let lab: Lab;
 
 /** Runs a command against a node, and throws with its output if it fails. */
-const ask = (name: string, ...argv: readonly string[]) =>
+const runTalosctl = (name: string, ...argv: readonly string[]) =>
   run(program, [...argv, '--talosconfig', join(folder, 'talosconfig'), '-n', lab.address(name)], {
     env: { HOME: folder, PATH: '' },
   });
-const talosctl = async (name: string, ...argv: readonly string[]) => (await ask(name, ...argv)).stdout;
+const talosctl = async (name: string, ...argv: readonly string[]) => (await runTalosctl(name, ...argv)).stdout;
 
 beforeAll(async () => {
   program = await buildGo('talosctl');
@@ -61,7 +61,7 @@ it('talosctl upgrade installs, drains, reboots and uncordons a node', async () =
   const kube = connectKube(await talosctl('cp-1', 'kubeconfig', '-'));
   const metadata = { name: 'web', namespace: 'default' };
   await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: 'node-1' } });
-  const { stderr } = await ask(
+  const { stderr } = await runTalosctl(
     'node-1',
     'upgrade',
     '--image',

@@ -6,14 +6,14 @@ import { singleChanges, type ValidationCase, validationCases } from './validatio
 
 describe.each(patchOracles)('Talos $talos', (version) => {
   const { minor } = version;
-  let ask: PatchOracle;
+  let oracle: PatchOracle;
 
   beforeAll(async () => {
-    ask = await patchOracle(version);
+    oracle = await patchOracle(version);
   });
 
   const compare = async (cases: readonly ValidationCase[]) => {
-    const { configs } = await ask({ configs: cases.map(({ yaml }) => yaml) });
+    const { configs } = await oracle({ configs: cases.map(({ yaml }) => yaml) });
     const seen = { taken: 0, refused: 0 };
     for (const [at, { loadError, errors }] of configs.entries()) {
       const { yaml, made } = cases[at]!;

@@ -9,7 +9,7 @@ import { globSync, mkdirSync, statSync, utimesSync, writeFileSync } from 'node:f
 const [rules = '', tool = '', ...flags] = process.argv.slice(2);
 const passedAt = `dist/.passed-${tool}`;
 const since = statSync(passedAt, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-const begun = new Date();
+const startedAt = new Date();
 // ctime, because a moved or unpacked file keeps its mtime.
 const isChanged = (path: string) => statSync(path).ctimeMs >= since;
 
@@ -22,4 +22,4 @@ if (changed.length > 0) {
 }
 mkdirSync('dist', { recursive: true });
 writeFileSync(passedAt, '');
-utimesSync(passedAt, begun, begun);
+utimesSync(passedAt, startedAt, startedAt);

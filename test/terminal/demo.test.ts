@@ -14,8 +14,8 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   await one.shows(/pool data[^]*y\/N/);
   await one.types('y');
   await one.shows(/done +Read the test volume on node-\d[^]*pool data created on node-1, node-3/);
-  const said = await one.shows(/kubectl get nodes +query the cluster/);
-  const enter = /\. \/\S+\/enter/.exec(said)?.[0] ?? '';
+  const output = await one.shows(/kubectl get nodes +query the cluster/);
+  const enter = /\. \/\S+\/enter/.exec(output)?.[0] ?? '';
 
   const two = await workstation.terminal('two');
   await two.runs(enter);

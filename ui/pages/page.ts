@@ -66,5 +66,5 @@ export interface Page {
   /** One sentence for the help. */
   readonly about: string;
   /** `now` is Unix time in milliseconds. */
-  content(facts: RackFacts, subject: Subject, now: Millis, look: TerminalStyle): PageContent;
+  content(facts: RackFacts, subject: Subject, now: Millis, style: TerminalStyle): PageContent;
 }

@@ -18,7 +18,7 @@ export interface Listed {
     readonly cells: readonly string[];
     /** The machines that the row concerns. */
     readonly machines: readonly string[];
-    readonly isTrouble?: boolean;
+    readonly isProblem?: boolean;
   }[];
 }
 

@@ -20,8 +20,8 @@ export class RunPages {
   readonly #look: TerminalStyle;
   #browser = startNavigation('run');
 
-  constructor(look: TerminalStyle) {
-    this.#look = look;
+  constructor(style: TerminalStyle) {
+    this.#look = style;
   }
 
   press(key: KeyPress, view: RunView, now: Millis, size: ScreenSize): void {

@@ -12,11 +12,11 @@ async function answerTo(
   { isTTY = true, signal = never }: { isTTY?: boolean; signal?: AbortSignal } = {},
 ) {
   const input = Object.assign(new PassThrough(), { isTTY });
-  let said = '';
+  let output = '';
   let lines = 0;
   const write = (text: string) => {
-    said += text;
-    if (!said.endsWith(': ') && !said.endsWith('[y/N] ')) return;
+    output += text;
+    if (!output.endsWith(': ') && !output.endsWith('[y/N] ')) return;
     if (input.writableEnded) return;
     if (typeof typed === 'string') input.end(typed);
     else if (typed !== undefined) input.write(typed[lines++]);
@@ -27,7 +27,7 @@ async function answerTo(
     { input, sink: { write, flush: () => Promise.resolve() } },
     signal,
   );
-  return { answer: await answer, said, input };
+  return { answer: await answer, said: output, input };
 }
 
 describe('confirmPlan', () => {
@@ -38,9 +38,9 @@ describe('confirmPlan', () => {
   it.each(['\n', 'n\n', ' No \n', 'yep\n', 'no yes\n', ''])(
     'treats %j as no and reports that nothing was written',
     async (typed) => {
-      const { answer, said } = await answerTo(typed);
+      const { answer, said: output } = await answerTo(typed);
       expect(answer).toBe('no');
-      expect(said).toContain('Nothing was written.');
+      expect(output).toContain('Nothing was written.');
     },
   );
 
@@ -90,17 +90,17 @@ describe('confirmPlan', () => {
 
   it('returns no when aborted, and stops reading input', async () => {
     const leaving = new AbortController();
-    const asked = answerTo(undefined, ['node-1'], { signal: leaving.signal });
+    const pending = answerTo(undefined, ['node-1'], { signal: leaving.signal });
     leaving.abort();
-    const { answer, input } = await asked;
+    const { answer, input } = await pending;
     expect(answer).toBe('no');
     expect(input.isPaused()).toBe(true);
     expect(input.listenerCount('data')).toBe(0);
   });
 
   it('does not prompt when already aborted', async () => {
-    const { answer, said } = await answerTo(undefined, [], { signal: AbortSignal.abort() });
+    const { answer, said: output } = await answerTo(undefined, [], { signal: AbortSignal.abort() });
     expect(answer).toBe('no');
-    expect(said).not.toContain('[y/N]');
+    expect(output).not.toContain('[y/N]');
   });
 });

@@ -25,7 +25,7 @@ class Collected extends PassThrough {
   }
 }
 
-function faceOf(kind: RendererKind, { isTTY = false } = {}) {
+function rendererOf(kind: RendererKind, { isTTY = false } = {}) {
   const [out, err] = [new Collected(), new Collected()];
   const input = Object.assign(new PassThrough(), { isTTY });
   return { face: createRenderer({ kind, out, err, input, clock, isUtf8: false, hasColour: false }), out, err, input };
@@ -44,7 +44,7 @@ it('all three renderers report failures and the outcome in the same words', asyn
   const fault = { ...sampleFault, title: 'The disk is gone', remedy: 'Put it back.' };
   const ended: Event = { type: 'run.finished', outcome: '1 machine failed', exitCode: 6, next: 'rackwright up' };
   for (const kind of ['screen', 'plain', 'json'] as const) {
-    const { face, out, err } = faceOf(kind);
+    const { face, out, err } = rendererOf(kind);
     for (const event of [...sampleRun, { ...failed, fault }, ended]) face.show(stamp(event));
     await face.close();
     for (const words of [fault.title, fault.remedy, '1 machine failed', /exit code 6|"exitCode":6/])
@@ -54,7 +54,7 @@ it('all three renderers report failures and the outcome in the same words', asyn
 
 describe('the plain renderer', () => {
   it('writes lines to stdout and faults to stderr', async () => {
-    const { face, out, err } = faceOf('plain');
+    const { face, out, err } = rendererOf('plain');
     for (const event of [...sampleRun, failed]) face.show(stamp(event));
     await face.close();
     expect(out.text).toContain('start    cp-1: Install Talos\n');
@@ -63,7 +63,7 @@ describe('the plain renderer', () => {
   });
 
   it('shows the plan once and prompts on a visible stream', async () => {
-    const { face, out, err, input } = faceOf('plain', { isTTY: true });
+    const { face, out, err, input } = rendererOf('plain', { isTTY: true });
     face.show(stamp({ type: 'plan.proposed', plan: samplePlan }));
     input.write('y\n');
     expect(await face.confirmPlan(samplePlan, { needsTypedNames: [] }, never)).toBe('yes');
@@ -73,14 +73,14 @@ describe('the plain renderer', () => {
   });
 
   it('shows the plan before prompting if it has not been shown', async () => {
-    const { face, out } = faceOf('plain');
+    const { face, out } = rendererOf('plain');
     expect(await face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('no');
     await face.close();
     expect(out.text).toContain('!! DATA WILL BE LOST on 1 disk');
   });
 
   it('writes nothing after it was closed', async () => {
-    const { face, out } = faceOf('plain');
+    const { face, out } = rendererOf('plain');
     await face.close();
     face.show(stamp(failed));
     expect(out.text).toBe('');
@@ -89,7 +89,7 @@ describe('the plain renderer', () => {
 
 describe('the JSON renderer', () => {
   it('writes one object per event to stdout, and nothing else', async () => {
-    const { face, out, err, input } = faceOf('json', { isTTY: true });
+    const { face, out, err, input } = rendererOf('json', { isTTY: true });
     for (const event of [...sampleRun, failed]) face.show(stamp(event));
     input.write('node-1\n');
     expect(await face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('yes');

@@ -6,10 +6,10 @@ import { macOf, sampleFault, samplePlan, sampleRun, stamp, started } from '../te
 import { renderPlain } from './render-plain.ts';
 
 /** Renders these events, one second apart. */
-function linesOf(events: readonly Event[], look = { isUtf8: true }): string[] {
+function linesOf(events: readonly Event[], style = { isUtf8: true }): string[] {
   let view = emptyView;
   return events.flatMap((event, index) => {
-    const line = renderPlain(stamp(event, index), view, look);
+    const line = renderPlain(stamp(event, index), view, style);
     view = foldView(view, stamp(event, index));
     return line === undefined ? [] : [line];
   });
@@ -89,7 +89,7 @@ describe('renderPlain', () => {
   });
 
   it('omits a request for only the size of a file', () => {
-    const asked: Event = {
+    const servedEvent: Event = {
       type: 'file.served',
       address: '10.0.0.101',
       file: 'a.efi',
@@ -97,7 +97,7 @@ describe('renderPlain', () => {
       bytes: 0,
       complete: false,
     };
-    expect(linesOf([asked])).toEqual([]);
+    expect(linesOf([servedEvent])).toEqual([]);
   });
 
   it('prints the duration of a step, or that it needed no change', () => {

@@ -14,16 +14,16 @@ const wordWidth = 9;
 export function renderPlain(
   event: StampedEvent,
   before: RunView,
-  look: { readonly isUtf8: boolean },
+  style: { readonly isUtf8: boolean },
 ): string | undefined {
   const described = describeEvent(event, before);
   if (described === undefined) return undefined;
   const [first, ...more] = described.lines;
-  const head = renderPlainLine(event.at, described.word, first, look);
+  const head = renderPlainLine(event.at, described.word, first, style);
   const indent = event.type === 'plan.proposed' ? '' : '    ';
-  return [head, ...more.map((line) => (indent + printable(line, look)).trimEnd())].join('\n');
+  return [head, ...more.map((line) => (indent + printable(line, style)).trimEnd())].join('\n');
 }
 
 /** Renders one line: timestamp, label and text. */
-export const renderPlainLine = (at: string, word: string, text: string, look: { readonly isUtf8: boolean }): string =>
-  `${renderInstant(at)} ${word.padEnd(wordWidth)}${printable(text, look)}`;
+export const renderPlainLine = (at: string, word: string, text: string, style: { readonly isUtf8: boolean }): string =>
+  `${renderInstant(at)} ${word.padEnd(wordWidth)}${printable(text, style)}`;

@@ -45,13 +45,17 @@ class SteppedClock implements Clock {
   }
 }
 
-function openFace(terminal = new FakeTerminal(), look = { isUtf8: false, hasColour: false }, onInterrupt?: () => void) {
+function openRenderer(
+  terminal = new FakeTerminal(),
+  style = { isUtf8: false, hasColour: false },
+  onInterrupt?: () => void,
+) {
   const clock = new SteppedClock();
   const nothing = () => undefined;
   const input = Object.assign(new PassThrough(), { isTTY: true, setRawMode: nothing, ref: nothing, unref: nothing });
-  const face = createTuiRenderer({ out: terminal, err: terminal, input, clock, onInterrupt, ...look });
+  const renderer = createTuiRenderer({ out: terminal, err: terminal, input, clock, onInterrupt, ...style });
   const show = (...events: Event[]) => {
-    for (const [index, event] of events.entries()) face.show(stamp(event, index));
+    for (const [index, event] of events.entries()) renderer.show(stamp(event, index));
   };
   /** Advances time until the terminal matches the pattern. */
   const see = async (pattern: RegExp) => {
@@ -60,7 +64,7 @@ function openFace(terminal = new FakeTerminal(), look = { isUtf8: false, hasColo
       await setImmediate();
     }
   };
-  return { face, terminal, clock, input, show, see };
+  return { face: renderer, terminal, clock, input, show, see };
 }
 
 const done: Event = {
@@ -82,7 +86,7 @@ const never = new AbortController().signal;
 
 describe('the TUI renderer', () => {
   it('draws the rack state in place, with finished lines above it', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun);
     await clock.advance(seconds(1));
     show(done);
@@ -123,24 +127,24 @@ describe('the TUI renderer', () => {
         o node-1             0/1    next: Install Talos
         + cp-1               1/1    done"
     `);
-    await face.close();
+    await renderer.close();
   });
 
   it('updates the elapsed time of a step without new events', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun);
     await clock.advance(seconds(1));
     expect(terminal.text).toMatch(/cp-1 +0\/1 +Install Talos +22s\s/);
     await clock.advance(seconds(61));
     expect(terminal.text).toMatch(/cp-1 +0\/1 +Install Talos +1m23s\s/);
     expect(terminal.text).not.toContain(' 22s');
-    await face.close();
+    await renderer.close();
   });
 
   it('leaves the final state and all finished lines on the terminal when it closes', async () => {
-    const { terminal, show, face } = openFace();
+    const { terminal, show, face: renderer } = openRenderer();
     show(...sampleRun, done, failed, finished);
-    await face.close();
+    await renderer.close();
     expect(terminal.text).toContain('failed   node-1: Install Talos: not done after 15m00s');
     expect(terminal.text.match(/code core\/step-timeout/g)).toHaveLength(1);
     expect(terminal.text).toContain('rack-7   up ended: 1 machine failed\n');
@@ -148,18 +152,18 @@ describe('the TUI renderer', () => {
   });
 
   it('fits 80 columns and leaves the last one unused', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun, failed, { type: 'file.written', what: 'kubeconfig', path: `/${'x'.repeat(200)}` });
     await clock.advance(seconds(1));
-    await face.close();
+    await renderer.close();
     expect(terminal.widest).toBeLessThan(80);
   });
 
   it('does not use the alternate screen, erase scrollback or use colour when disabled', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun, failed);
     await clock.advance(seconds(1));
-    await face.close();
+    await renderer.close();
     for (const sequence of ['\u001b[?1049h', '\u001b[?47h', '\u001b[2J', '\u001b[3J']) {
       expect(terminal.raw).not.toContain(sequence);
     }
@@ -168,24 +172,29 @@ describe('the TUI renderer', () => {
   });
 
   it('uses colour when enabled', async () => {
-    const { terminal, clock, show, face } = openFace(new FakeTerminal(), { isUtf8: true, hasColour: true });
+    const {
+      terminal,
+      clock,
+      show,
+      face: renderer,
+    } = openRenderer(new FakeTerminal(), { isUtf8: true, hasColour: true });
     show(...sampleRun, failed);
     await clock.advance(seconds(1));
-    await face.close();
+    await renderer.close();
     expect(terminal.raw).toContain('\u001b[31m✗ ');
     expect(terminal.text).toMatch(/✗ node-1 +0\/1 +Install Talos/);
   });
 
   it('restores the cursor', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun);
     await clock.advance(seconds(1));
-    await face.close();
+    await renderer.close();
     expect(terminal.raw.lastIndexOf('\u001b[?25h')).toBeGreaterThan(terminal.raw.lastIndexOf('\u001b[?25l'));
   });
 
   it('batches a hundred events into one frame after 100 ms', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun);
     expect(await clock.advance(millis(100))).toBe(100);
     const before = terminal.raw;
@@ -203,12 +212,12 @@ describe('the TUI renderer', () => {
     const frame = terminal.raw.slice(before.length);
     expect(frame).toContain('99');
     expect(frame.match(/% written|\d+ %|99/g)).toHaveLength(1);
-    await face.close();
+    await renderer.close();
   });
 
   it('draws less often when frames are slow, so that a serial line does not delay boots', async () => {
     const terminal = new FakeTerminal();
-    const { clock, show, face } = openFace(terminal);
+    const { clock, show, face: renderer } = openRenderer(terminal);
     const write = terminal._write.bind(terminal);
     terminal._write = (text, encoding, written) => {
       clock.pass(millis(15));
@@ -216,56 +225,61 @@ describe('the TUI renderer', () => {
     };
     show(...sampleRun);
     expect(await clock.advance(millis(100))).toBeGreaterThan(100);
-    await face.close();
+    await renderer.close();
   });
 
   it('limits output to 9600 baud even if writes return immediately', async () => {
-    const look = { isUtf8: false, hasColour: false, bytesPerSecond: 960 };
-    const { terminal, clock, show, face } = openFace(new FakeTerminal(), look);
+    const style = { isUtf8: false, hasColour: false, bytesPerSecond: 960 };
+    const { terminal, clock, show, face: renderer } = openRenderer(new FakeTerminal(), style);
     show(...sampleRun);
     const pause = await clock.advance(millis(100));
     expect(terminal.raw.length).toBeGreaterThan(960);
     expect(pause).toBeGreaterThanOrEqual(terminal.raw.length / 0.96);
-    await face.close();
+    await renderer.close();
   });
 
   it('defaults to 80x24 when the terminal reports no size', async () => {
-    const { terminal, clock, show, face } = openFace(new FakeTerminal({ columns: 0, rows: 0 }));
+    const { terminal, clock, show, face: renderer } = openRenderer(new FakeTerminal({ columns: 0, rows: 0 }));
     show(...sampleRun);
     await clock.advance(seconds(1));
     expect(terminal.text).toMatch(/\* cp-1 +0\/1 +Install Talos/);
     expect(terminal.widest).toBeLessThan(80);
-    await face.close();
+    await renderer.close();
   });
 
   it('stops silently when the terminal is closed', async () => {
-    const { terminal, clock, show, face } = openFace();
+    const { terminal, clock, show, face: renderer } = openRenderer();
     show(...sampleRun);
     await clock.advance(seconds(1));
     terminal.destroy(new Error('write EIO'));
     show(done);
     await clock.advance(seconds(1));
-    await expect(face.close()).resolves.toBeUndefined();
+    await expect(renderer.close()).resolves.toBeUndefined();
   });
 });
 
 describe('keys during a run', () => {
   it('open other pages and never end the run', async () => {
     const interrupt = vi.fn<() => void>();
-    const { input, show, see, face } = openFace(undefined, undefined, interrupt);
+    const { input, show, see, face: renderer } = openRenderer(undefined, undefined, interrupt);
     show(...sampleRun);
     await see(/\[3 run\]/);
     input.write('7');
     await see(/\[7 boot\]/);
     input.write('q');
     await see(/Ctrl-C to stop it at its next safe/);
-    await face.close();
+    await renderer.close();
     expect(interrupt).not.toHaveBeenCalled();
   });
 
   it('forward every Ctrl-C as an interrupt', async () => {
     const asked = [Promise.withResolvers<undefined>(), Promise.withResolvers<undefined>()];
-    const { input, show, see, face } = openFace(undefined, undefined, () => asked.shift()?.resolve(undefined));
+    const {
+      input,
+      show,
+      see,
+      face: renderer,
+    } = openRenderer(undefined, undefined, () => asked.shift()?.resolve(undefined));
     const [first, second] = asked;
     show(...sampleRun);
     await see(/\[3 run\]/);
@@ -273,14 +287,14 @@ describe('keys during a run', () => {
     await first?.promise;
     input.write('\u0003');
     await second?.promise;
-    await face.close();
+    await renderer.close();
   });
 
   it('go to an open prompt, and leave no hints in the final output', async () => {
-    const { terminal, input, show, see, face } = openFace(undefined, undefined, () => undefined);
+    const { terminal, input, show, see, face: renderer } = openRenderer(undefined, undefined, () => undefined);
     show(...sampleRun.slice(0, 8));
     await see(/\[3 run\]/);
-    const answer = face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never);
+    const answer = renderer.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never);
     await terminal.shows(/Type its name to confirm, or Enter to cancel:$/);
     input.write('node-1\n');
     expect(await answer).toBe('yes');
@@ -288,28 +302,28 @@ describe('keys during a run', () => {
     await see(/\[3 run\]/);
     input.write('2');
     await see(/\[2 machines\]/);
-    await face.close();
+    await renderer.close();
     expect(terminal.text).toMatch(/ {2}NAME/);
     expect(terminal.text).not.toMatch(/machines\]|Ctrl-C/);
   });
 
   it('stop with the terminal while the run continues', async () => {
-    const { input, show, see, face } = openFace(undefined, undefined, () => undefined);
+    const { input, show, see, face: renderer } = openRenderer(undefined, undefined, () => undefined);
     show(...sampleRun);
     await see(/\[3 run\]/);
     input.destroy(new Error('read EIO'));
     show(done);
     await see(/\+ cp-1 +1\/1/);
-    await expect(face.close()).resolves.toBeUndefined();
+    await expect(renderer.close()).resolves.toBeUndefined();
   });
 });
 
 describe('the prompt', () => {
   it('appears alone below the plan, and the TUI returns afterwards', async () => {
-    const { terminal, clock, input, show, face } = openFace();
+    const { terminal, clock, input, show, face: renderer } = openRenderer();
     show(...sampleRun.slice(0, 8));
     await clock.advance(seconds(1));
-    const answer = face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never);
+    const answer = renderer.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never);
     await terminal.shows(/Type its name to confirm, or Enter to cancel:$/);
     expect(terminal.text).not.toContain('  NAME');
     expect(terminal.text.match(/serial S64FNX0R900001/g)).toHaveLength(1);
@@ -319,14 +333,14 @@ describe('the prompt', () => {
     await clock.advance(seconds(1));
     expect(terminal.text).toContain('  NAME');
     expect(terminal.text.match(/proposed plan:/g)).toHaveLength(1);
-    await face.close();
+    await renderer.close();
   });
 
   it('is not overdrawn by new events', async () => {
-    const { terminal, clock, input, show, face } = openFace();
+    const { terminal, clock, input, show, face: renderer } = openRenderer();
     show(...sampleRun.slice(0, 8));
     await clock.advance(seconds(1));
-    const answer = face.confirmPlan(samplePlan, { needsTypedNames: [] }, never);
+    const answer = renderer.confirmPlan(samplePlan, { needsTypedNames: [] }, never);
     await terminal.shows(/\[y\/N\]$/);
     show({ type: 'machine.observed', machine: 'cp-1', address: '10.0.0.101', stage: 'rebooting' });
     const drawn = clock.advance(seconds(5));
@@ -335,15 +349,15 @@ describe('the prompt', () => {
     expect(await answer).toBe('no');
     await drawn;
     expect(terminal.text).toMatch(/~ cp-1 +0\/1 +next: Install Talos/);
-    await face.close();
+    await renderer.close();
   });
 
   it('does not block the renderer from closing', async () => {
-    const { terminal, show, face } = openFace();
+    const { terminal, show, face: renderer } = openRenderer();
     show(...sampleRun.slice(0, 8));
-    const answer = face.confirmPlan(samplePlan, { needsTypedNames: [] }, never);
+    const answer = renderer.confirmPlan(samplePlan, { needsTypedNames: [] }, never);
     await terminal.shows(/\[y\/N\]$/);
-    await face.close();
+    await renderer.close();
     expect(await answer).toBe('no');
   });
 });

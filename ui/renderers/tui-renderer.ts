@@ -63,10 +63,10 @@ export function createTuiRenderer(options: RendererOptions): Renderer {
     const onKey = onInterrupt === undefined ? undefined : press;
     screen ??= (await import('../screen/open-screen.tsx')).openScreen(terminal, { ...options, onKey, isAlone: false });
     const isStill = onKey === undefined || closing.signal.aborted;
-    const begun = clock.monotonic();
+    const startedAt = clock.monotonic();
     await screen.paint(browser.render(view, now(), terminal, isStill), lines);
-    pauses = framePauses(millis(clock.monotonic() - begun));
-    nextUpdateAt = begun + pauses.beforeUpdate;
+    pauses = framePauses(millis(clock.monotonic() - startedAt));
+    nextUpdateAt = startedAt + pauses.beforeUpdate;
   };
 
   const draw = async (): Promise<void> => {

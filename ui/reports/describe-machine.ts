@@ -6,7 +6,7 @@ import type { TerminalStyle } from '../text/terminal-style.ts';
 import { renderAge, renderMebibytes } from './machine-table.ts';
 
 /** Renders a machine's details as text, with a reason for each unknown value. */
-export function describeMachine(machine: MachineReport, look: Pick<TerminalStyle, 'isUtf8'>): string[] {
+export function describeMachine(machine: MachineReport, style: Pick<TerminalStyle, 'isUtf8'>): string[] {
   return [
     ...identityLines(machine),
     ...hardwareLines(machine),
@@ -22,7 +22,7 @@ export function describeMachine(machine: MachineReport, look: Pick<TerminalStyle
       'Unknown',
       machine.unknown.map(({ fact, why }) => `${fact}: ${why}`),
     ),
-  ].map((line) => printable(line, look));
+  ].map((line) => printable(line, style));
 }
 
 function identityLines(machine: MachineReport): string[] {

@@ -14,11 +14,11 @@ const bare: MachineReport = {
   conflicts: [],
   unknown: [],
 };
-const look = { isUtf8: false };
+const style = { isUtf8: false };
 
 describe('renderMachineTable', () => {
   it('shows an unknown value as a question mark', () => {
-    const [head, line] = renderMachineTable([bare], { ...look, isWide: true });
+    const [head, line] = renderMachineTable([bare], { ...style, isWide: true });
     expect(head).toMatch(/^NAME.*HOLD-REASON +LOCK-REASON$/);
     expect(line?.split(/ {3,}/)).toEqual([
       '-',
@@ -44,14 +44,14 @@ describe('renderMachineTable', () => {
 
   it('replaces terminal control characters from machines', () => {
     const evil = { ...bare, system: { product: '\u{1b}[2J\nrm' } };
-    const lines = [...renderMachineTable([evil], { ...look, isWide: false }), ...describeMachine(evil, look)];
+    const lines = [...renderMachineTable([evil], { ...style, isWide: false }), ...describeMachine(evil, style)];
     for (const line of lines) expect(line).toMatch(/^[ -~]*$/);
   });
 });
 
 describe('describeMachine', () => {
   it('marks each unknown value, with the reason', () => {
-    const text = describeMachine({ ...bare, unknown: [{ fact: 'memory', why: 'it does not say' }] }, look).join('\n');
+    const text = describeMachine({ ...bare, unknown: [{ fact: 'memory', why: 'it does not say' }] }, style).join('\n');
     for (const what of ['UUID: ', 'Vendor: ', 'Secure Boot: ', 'Memory: '])
       expect(text).toMatch(new RegExp(`${what} +unknown`));
     expect(text).toMatch(/Disks:\n {2}unknown/);
@@ -60,9 +60,9 @@ describe('describeMachine', () => {
 
   it('does not report an uninspected disk as blank', () => {
     const disk = { name: 'sda', path: '/dev/sda', sizeBytes: '1000', rotational: false, readOnly: false };
-    expect(describeMachine({ ...bare, disks: [disk] }, look).join('\n')).toContain('contents not inspected yet');
+    expect(describeMachine({ ...bare, disks: [disk] }, style).join('\n')).toContain('contents not inspected yet');
     const blank = { ...disk, signatures: [], contents: [] };
-    expect(describeMachine({ ...bare, disks: [blank] }, look).join('\n')).toContain(
+    expect(describeMachine({ ...bare, disks: [blank] }, style).join('\n')).toContain(
       'blank (Talos found no signatures)',
     );
   });

@@ -87,7 +87,7 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
     case 'machine.found':
       return { word: 'found', lines: [`${event.mac} at ${event.address}: ${event.about}`], tone: 'good' };
     case 'machine.held': {
-      const known = before.strangers.find((stranger) => stranger.mac === event.mac);
+      const known = before.strangers.find((unknownMachine) => unknownMachine.mac === event.mac);
       if (known?.reason === event.reason && known.address === event.address) return undefined;
       if (known === undefined && before.strangers.length >= maxUnknownMachines) return undefined;
       const who = event.address === undefined ? event.mac : `${event.mac} at ${event.address}`;
@@ -165,12 +165,12 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       const end = `${event.outcome} (exit code ${event.exitCode})`;
       const next = event.next === undefined ? [] : [`next  ${event.next}`];
       const tone = event.exitCode === 0 ? 'good' : 'bad';
-      const told = event.fault === undefined || wasReported(event.fault, before) ? [] : renderFault(event.fault);
+      const faultText = event.fault === undefined || wasReported(event.fault, before) ? [] : renderFault(event.fault);
       // Exit code 2 means that changes are pending, which is not a failure.
       const isFault = event.exitCode !== 0 && event.exitCode !== 2;
       return {
         word: isFault ? 'ended' : 'finished',
-        lines: [end, ...told, ...next],
+        lines: [end, ...faultText, ...next],
         tone,
         ...(isFault ? { isFault } : {}),
       };

@@ -42,10 +42,10 @@ describe('foldView', () => {
         reason: 'unknown',
       }),
     );
-    const told = held.filter((event, number) =>
+    const described = held.filter((event, number) =>
       describeEvent(stamp(event, 1), viewAfter(...held.slice(0, number > 80 ? 80 : number))),
     );
-    expect(told).toHaveLength(64);
+    expect(described).toHaveLength(64);
     expect(viewAfter(...held).strangers).toHaveLength(1024);
   });
 
@@ -84,9 +84,9 @@ describe('foldView', () => {
       reason: 'it is not in the rack file',
     };
     const booted: Event = { type: 'boot.decided', mac: macOf(9), firmware: 'uefi-pxe', decision: 'hold: whatever' };
-    const stranger = { mac: macOf(9), firmware: 'uefi-pxe', address: '10.0.0.109', reason: held.reason };
-    expect(viewAfter(started, held, booted).strangers).toEqual([stranger]);
-    expect(viewAfter(started, booted, held).strangers).toEqual([stranger]);
+    const unknownMachine = { mac: macOf(9), firmware: 'uefi-pxe', address: '10.0.0.109', reason: held.reason };
+    expect(viewAfter(started, held, booted).strangers).toEqual([unknownMachine]);
+    expect(viewAfter(started, booted, held).strangers).toEqual([unknownMachine]);
   });
 
   it('drops an unknown machine that turns out to be in the rack file', () => {

@@ -51,7 +51,7 @@ function foldRun(view: RunView, event: StampedEvent): RunView {
     case 'machine.observed':
       return {
         ...changeMachine(view, event.machine, { address: event.address, stage: event.stage }),
-        strangers: view.strangers.filter((stranger) => stranger.address !== event.address),
+        strangers: view.strangers.filter((unknownMachine) => unknownMachine.address !== event.address),
       };
     case 'machine.found':
       return changeUnknownMachine(view, { mac: event.mac, address: event.address, reason: event.about, isFound: true });
@@ -124,7 +124,7 @@ function foldCheck(view: RunView, { type: _, at: __, ...result }: EventOf<'check
 function foldDecision(view: RunView, event: EventOf<'boot.decided'>): RunView {
   const { mac, firmware, decision, machine } = event;
   if (machine === undefined) {
-    const known = view.strangers.find((stranger) => stranger.mac === mac);
+    const known = view.strangers.find((unknownMachine) => unknownMachine.mac === mac);
     return changeUnknownMachine(view, { mac, firmware, reason: known?.reason ?? decision });
   }
   return {
@@ -132,7 +132,7 @@ function foldDecision(view: RunView, event: EventOf<'boot.decided'>): RunView {
       stage: event.isHeld ? 'held' : 'booting',
       boot: { mac, firmware, decision },
     }),
-    strangers: view.strangers.filter((stranger) => stranger.mac !== mac),
+    strangers: view.strangers.filter((unknownMachine) => unknownMachine.mac !== mac),
   };
 }
 
@@ -146,10 +146,12 @@ function changeMachine(view: RunView, name: string, change: Partial<MachineView>
 }
 
 function changeUnknownMachine(view: RunView, change: UnknownMachineView): RunView {
-  const before = view.strangers.find((stranger) => stranger.mac === change.mac);
+  const before = view.strangers.find((unknownMachine) => unknownMachine.mac === change.mac);
   if (before === undefined) return { ...view, strangers: [...view.strangers, change].slice(-maxUnknownMachines) };
   return {
     ...view,
-    strangers: view.strangers.map((stranger) => (stranger === before ? { ...before, ...change } : stranger)),
+    strangers: view.strangers.map((unknownMachine) =>
+      unknownMachine === before ? { ...before, ...change } : unknownMachine,
+    ),
   };
 }

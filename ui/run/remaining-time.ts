@@ -12,8 +12,8 @@ export function remainingTime({ plan, approved, steps, outcome }: RunView, now: 
   const rest = criticalPathLength(plan.steps, ({ id, estimatedMinutes = 0 }) => {
     const step = byId.get(id);
     if (step?.status === 'done') return 0;
-    const begun = step === undefined ? undefined : stepStartTime(step);
-    return Math.max(0, minutes(estimatedMinutes) - (begun === undefined ? 0 : now - begun));
+    const startedAt = step === undefined ? undefined : stepStartTime(step);
+    return Math.max(0, minutes(estimatedMinutes) - (startedAt === undefined ? 0 : now - startedAt));
   });
   return rest === 0 ? undefined : millis(rest);
 }

@@ -56,8 +56,8 @@ describe('the lanes of a run', () => {
 
   it('estimate the remaining time from step estimates minus elapsed time', () => {
     const steps = samplePlan.steps.map((step) => ({ ...step, estimatedMinutes: 5 }));
-    const begun: Event = { type: 'step.started', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1' };
-    const view = viewAfter(started, { type: 'plan.proposed', plan: { ...samplePlan, steps } }, begun);
+    const startEvent: Event = { type: 'step.started', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1' };
+    const view = viewAfter(started, { type: 'plan.proposed', plan: { ...samplePlan, steps } }, startEvent);
     const left = lanesOf(view, now).map((lane) => [lane.name, Math.round((lane.left ?? 0) / 1000)]);
     expect(left).toEqual([
       ['cp-1', 182],

@@ -7,8 +7,8 @@ import { TerminalOutput } from './terminal-output.ts';
 
 it('truncates the current rows when the terminal shrinks, before the next frame', async () => {
   const terminal = new FakeTerminal({ columns: 40 });
-  const wishes = { input: new PassThrough(), hasColour: true, onKey: undefined, isAlone: false };
-  const screen = openScreen(new TerminalOutput(terminal, openSink(terminal), {}), wishes);
+  const options = { input: new PassThrough(), hasColour: true, onKey: undefined, isAlone: false };
+  const screen = openScreen(new TerminalOutput(terminal, openSink(terminal), {}), options);
   await screen.paint([
     [{ text: '✓ cp-1', tone: 'good' }, { text: ' is ready, and has been for long' }],
     [],

@@ -11,13 +11,13 @@ export interface Segment {
 export type Row = readonly Segment[];
 
 /** Truncates a row to the width, with an ellipsis. */
-export function cutRow(row: Row, width: number, look: { readonly isUtf8: boolean }): Row {
+export function cutRow(row: Row, width: number, style: { readonly isUtf8: boolean }): Row {
   const cut: Segment[] = [];
-  let room = width;
+  let availableWidth = width;
   for (const segment of row) {
-    const text = cutText(segment.text, room, look);
+    const text = cutText(segment.text, availableWidth, style);
     if (text !== '') cut.push({ ...segment, text });
-    room -= lengthOf(text);
+    availableWidth -= lengthOf(text);
     if (text !== segment.text) break;
   }
   return cut;

@@ -2,20 +2,20 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cutText, fitText, lengthOf, wrapText } from './fit-text.ts';
 
-const look = fc.record({ isUtf8: fc.boolean() });
+const style = fc.record({ isUtf8: fc.boolean() });
 
 describe('fitText', () => {
   it('returns exactly the requested width', () => {
     fc.assert(
-      fc.property(fc.string({ unit: 'grapheme' }), fc.nat(40), look, (text, width, how) => {
+      fc.property(fc.string({ unit: 'grapheme' }), fc.nat(40), style, (text, width, how) => {
         expect(lengthOf(fitText(text, width, how))).toBe(width);
       }),
     );
   });
 
   it('gives two columns to a wide character and none to an accent', () => {
-    const look = { isUtf8: true };
-    expect([fitText('浪潮', 6, look), fitText('浪潮服务器', 6, look), fitText('e\u0301', 2, look)]).toEqual([
+    const style = { isUtf8: true };
+    expect([fitText('浪潮', 6, style), fitText('浪潮服务器', 6, style), fitText('e\u0301', 2, style)]).toEqual([
       '浪潮  ',
       '浪潮… ',
       'e\u0301 ',

@@ -34,27 +34,27 @@ export function cutText(text: string, width: number, { isUtf8 }: { readonly isUt
 }
 
 /** Truncates or pads the text to exactly this width. */
-export function fitText(text: string, width: number, look: { readonly isUtf8: boolean }): string {
-  const cut = cutText(text, width, look);
+export function fitText(text: string, width: number, style: { readonly isUtf8: boolean }): string {
+  const cut = cutText(text, width, style);
   return cut + ' '.repeat(Math.max(0, width - lengthOf(cut)));
 }
 
 /** Wraps text to `width` at spaces. A word longer than a line is broken. */
 export function wrapText(text: string, width: number, indent = ''): string[] {
-  const room = Math.max(1, width - indent.length);
+  const availableWidth = Math.max(1, width - indent.length);
   const lines: string[] = [];
   let line = '';
   for (const word of text.split(' ').filter((part) => part !== '')) {
     const joined = line === '' ? word : `${line} ${word}`;
-    if (lengthOf(joined) <= room) {
+    if (lengthOf(joined) <= availableWidth) {
       line = joined;
       continue;
     }
     if (line !== '') lines.push(line);
     line = word;
-    while (lengthOf(line) > room) {
+    while (lengthOf(line) > availableWidth) {
       // Emit a wide character even if the line has only one column.
-      const head = headOf(line, room) || headOf(line, 2);
+      const head = headOf(line, availableWidth) || headOf(line, 2);
       lines.push(head);
       line = line.slice(head.length);
     }

@@ -11,15 +11,15 @@ const gap = '   ';
 export function renderTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],
-  look: Pick<TerminalStyle, 'isUtf8'>,
+  style: Pick<TerminalStyle, 'isUtf8'>,
 ): string[] {
-  const cells = [head, ...rows].map((row) => row.map((cell) => printable(cell, look)));
+  const cells = [head, ...rows].map((row) => row.map((cell) => printable(cell, style)));
   const widths = head.map((_, column) =>
     cells.reduce((widest, row) => Math.max(widest, lengthOf(row[column] ?? '')), 0),
   );
   return cells.map((row) =>
     widths
-      .map((width, column) => fitText(row[column] ?? '', width, look))
+      .map((width, column) => fitText(row[column] ?? '', width, style))
       .join(gap)
       .trimEnd(),
   );

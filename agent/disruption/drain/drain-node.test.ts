@@ -18,7 +18,7 @@ const pod = (name: string, metadata: object = {}, node = 'node-1', phase = 'Runn
 });
 
 /** A fake cluster with these pods. Evictions of the pods in `held` are refused. */
-function site(
+function setUp(
   pods: readonly KubeObject[],
   held: readonly string[] = [],
   others: Readonly<Record<string, object[]>> = {},
@@ -43,7 +43,7 @@ function site(
 
 describe('drainNode', () => {
   it('evicts only the pods of the node that can run elsewhere', async () => {
-    const { apply, check, evicted } = site([
+    const { apply, check, evicted } = setUp([
       pod('web'),
       pod('elsewhere', {}, 'node-2'),
       pod('ended', {}, 'node-1', 'Succeeded'),
@@ -56,15 +56,15 @@ describe('drainNode', () => {
   });
 
   it('evicts the other pods when a PodDisruptionBudget blocks one, and names the blocked pod', async () => {
-    const { apply, evicted } = site([pod('held'), pod('web')], ['held']);
+    const { apply, evicted } = setUp([pod('held'), pod('web')], ['held']);
     await expect(apply()).rejects.toMatchObject({ kind: 'environment', message: 'the budget of held has no room' });
     expect(evicted).toEqual(['web']);
   });
 
   it('waits for terminating pods, and is done when only DaemonSet pods remain', async () => {
-    const { check } = site([pod('web', { deletionTimestamp: '2026-01-01T00:00:00Z' })]);
+    const { check } = setUp([pod('web', { deletionTimestamp: '2026-01-01T00:00:00Z' })]);
     expect(await check()).toEqual({ kind: 'blocked', reason: 'waiting for default/web to terminate' });
-    expect(await site([pod('of-daemonset', { ownerReferences: [{ kind: 'DaemonSet' }] })]).check()).toEqual({
+    expect(await setUp([pod('of-daemonset', { ownerReferences: [{ kind: 'DaemonSet' }] })]).check()).toEqual({
       kind: 'done',
     });
   });
@@ -85,7 +85,7 @@ describe('drainNode', () => {
       spec: { nodeName: 'node-1', ...spec },
     });
     const pods = [podOf('first', 'web')];
-    const { apply, check, evicted } = site(pods);
+    const { apply, check, evicted } = setUp(pods);
     await apply();
     expect([evicted, (await check()).kind]).toEqual([['web-0'], 'todo']);
     pods[0] = podOf('second', owner);
@@ -105,7 +105,7 @@ describe('drainNode', () => {
   const database = pod('db-0', { labels: { app: 'db' }, ownerReferences: [{ kind: 'StatefulSet', name: 'db' }] });
 
   it("names the blocking PodDisruptionBudget, the pod's owner and the time", async () => {
-    const { apply } = site([database], ['db-0'], { PodDisruptionBudget: [budget('db')] });
+    const { apply } = setUp([database], ['db-0'], { PodDisruptionBudget: [budget('db')] });
     await expect(apply()).rejects.toMatchObject({
       kind: 'environment',
       message:
@@ -115,7 +115,7 @@ describe('drainNode', () => {
 
   it('retries an eviction only after the PodDisruptionBudget has changed', async () => {
     const others = { PodDisruptionBudget: [budget('db')] };
-    const { apply, check } = site([database], ['db-0'], others);
+    const { apply, check } = setUp([database], ['db-0'], others);
     await apply().catch(() => undefined);
     expect(await check()).toMatchObject({
       kind: 'blocked',
@@ -126,7 +126,7 @@ describe('drainNode', () => {
   });
 
   it('fails at once for a pod with two PodDisruptionBudgets, which Kubernetes never evicts', async () => {
-    const { apply } = site([database], ['db-0'], { PodDisruptionBudget: [budget('db'), budget('all')] });
+    const { apply } = setUp([database], ['db-0'], { PodDisruptionBudget: [budget('db'), budget('all')] });
     await expect(apply()).rejects.toMatchObject({ code: 'agent/too-many-budgets', exitCode: 3 });
   });
 
@@ -145,7 +145,7 @@ describe('drainNode', () => {
     };
     const PersistentVolume = [volume('logs'), volume('logs-tmp'), volume('db')];
     const of = (...names: string[]) =>
-      site([logs], [], { VolumeAttachment: names.map(attached), PersistentVolume }).check();
+      setUp([logs], [], { VolumeAttachment: names.map(attached), PersistentVolume }).check();
     expect(await of('logs', 'db')).toEqual({ kind: 'blocked', reason: 'waiting for db to be detached' });
     expect(await of('logs', 'logs-tmp')).toEqual({ kind: 'done' });
   });

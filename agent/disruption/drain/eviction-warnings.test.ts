@@ -53,8 +53,8 @@ it('lists the pods that a drain disrupts, most severe first, and omits the other
       spec: { local: {}, claimRef: { namespace: 'shop', name: 'data' } },
     },
   ];
-  const said = evictionWarnings({ pods, budgets, volumes }, ['w-1']);
-  expect(said.map((line) => line.replace(/^.*: /, ''))).toEqual([
+  const warnings = evictionWarnings({ pods, budgets, volumes }, ['w-1']);
+  expect(warnings.map((line) => line.replace(/^.*: /, ''))).toEqual([
     'shop/shell.',
     'shop/disk-1.',
     'shop/db-1.',

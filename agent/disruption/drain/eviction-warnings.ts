@@ -32,9 +32,9 @@ export function evictionWarnings({ pods, budgets, volumes }: Workloads, nodes: r
     [isSingleReplica, 'have a single replica and are unavailable while they are rescheduled'],
     [usesEmptyDir, 'will lose their emptyDir data'],
   ];
-  return rows.flatMap(([fits, says]) => {
+  return rows.flatMap(([fits, message]) => {
     const some = moving.filter(fits).map(podName);
-    return some.length === 0 ? [] : [`Pods that ${says}: ${listOf(some)}.`];
+    return some.length === 0 ? [] : [`Pods that ${message}: ${listOf(some)}.`];
   });
 }
 

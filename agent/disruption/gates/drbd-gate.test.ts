@@ -20,7 +20,7 @@ const healthy = 'view-resources-2-plus-tiebreaker';
 const service = { metadata: { name: 'linstor-controller', namespace: 'storage' } };
 
 /** Evaluates the gate for n1. `resources` holds LINSTOR's answer for each poll; without it there is no LINSTOR. */
-async function ask(
+async function evaluate(
   resources: readonly unknown[],
   {
     devices = ['drbd1000'],
@@ -29,19 +29,19 @@ async function ask(
   }: { devices?: readonly string[]; local?: readonly KubeObject[]; offlineBecause?: string } = {},
 ) {
   const clock = new VirtualClock();
-  let looks = 0;
+  let polls = 0;
   const client = {
     list: async (_version: string, kind: string) =>
       kind === 'Service' ? resources.slice(0, 1).map(() => service) : local,
-    async askService({ path }: { path: string }) {
+    async getFromService({ path }: { path: string }) {
       if (path === '/v1/nodes') return linstorAnswer('nodes-online');
       if (path === '/v1/view/storage-pools') return linstorAnswer('view-storage-pools');
-      return resources[Math.min(looks++, resources.length - 1)];
+      return resources[Math.min(polls++, resources.length - 1)];
     },
   } as unknown as KubeClient;
   const gate = drbdGate({ name: 'n1', kube: (use) => use(client), clock, offlineBecause });
   const answer = await gate.check({ observation: machineWith(...devices) }, new AbortController().signal);
-  return { answer, looks, seconds: clock.monotonic() / 1000 };
+  return { answer, looks: polls, seconds: clock.monotonic() / 1000 };
 }
 
 const only = (...nodes: string[]) =>
@@ -49,30 +49,33 @@ const only = (...nodes: string[]) =>
 
 describe('drbdGate', () => {
   it('passes after LINSTOR has shown healthy replicas on other nodes for 25 s', async () => {
-    expect(await ask([linstorAnswer(healthy)])).toEqual({ answer: { kind: 'pass' }, looks: 6, seconds: 25 });
+    expect(await evaluate([linstorAnswer(healthy)])).toEqual({ answer: { kind: 'pass' }, looks: 6, seconds: 25 });
   });
 
   it('waits as soon as one poll shows a problem', async () => {
-    const { answer, looks } = await ask([linstorAnswer(healthy), linstorAnswer('view-resources-disconnected')]);
+    const { answer, looks: polls } = await evaluate([
+      linstorAnswer(healthy),
+      linstorAnswer('view-resources-disconnected'),
+    ]);
     expect(answer).toEqual({
       kind: 'wait',
       reason: expect.stringMatching(/^volume vol1: n1 has not reported/) as string,
     });
-    expect(looks).toBe(2);
+    expect(polls).toBe(2);
   });
 
   it('stops for a DRBD device that LINSTOR does not know, even if LINSTOR lists no resources', async () => {
     const fault = { code: 'agent/drbd-in-use', message: expect.stringContaining('drbd1001') as string };
-    expect((await ask([linstorAnswer(healthy)], { devices: ['drbd1000', 'drbd1001'] })).answer).toMatchObject({
+    expect((await evaluate([linstorAnswer(healthy)], { devices: ['drbd1000', 'drbd1001'] })).answer).toMatchObject({
       fault,
     });
-    expect((await ask([[]])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
+    expect((await evaluate([[]])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
   });
 
   it('requires a reason for a volume whose only replica is on the node', async () => {
     const alone = only('n1');
-    expect((await ask([alone])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
-    expect((await ask([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
+    expect((await evaluate([alone])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
+    expect((await evaluate([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
       kind: 'pass',
       overridden: [{ check: 'drbd', says: 'vol1 has its only replica on this node', reason: 'a scratch volume' }],
     });
@@ -80,8 +83,11 @@ describe('drbdGate', () => {
 
   it('requires a reason for volumes in a local pool', async () => {
     const given = { devices: [], local: [localVolume('orders', 'n1'), localVolume('photos', 'n2')] };
-    expect((await ask([], given)).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
-    expect((await ask([], { ...given, offlineBecause: 'Postgres copies it' })).answer).toEqual({
+    expect((await evaluate([], given)).answer).toMatchObject({
+      kind: 'stop',
+      fault: { code: 'agent/volumes-offline' },
+    });
+    expect((await evaluate([], { ...given, offlineBecause: 'Postgres copies it' })).answer).toEqual({
       kind: 'pass',
       overridden: [
         { check: 'drbd', says: 'shop/orders has its only replica on this node', reason: 'Postgres copies it' },
@@ -90,7 +96,7 @@ describe('drbdGate', () => {
   });
 
   it('stops for any machine with DRBD devices when there is no LINSTOR', async () => {
-    expect((await ask([])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
-    expect((await ask([], { devices: [] })).answer).toEqual({ kind: 'pass' });
+    expect((await evaluate([])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/drbd-in-use' } });
+    expect((await evaluate([], { devices: [] })).answer).toEqual({ kind: 'pass' });
   });
 });

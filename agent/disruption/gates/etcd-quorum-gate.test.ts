@@ -39,19 +39,25 @@ describe('quorumBlocker', () => {
 });
 
 describe('etcdQuorumGate', () => {
-  const ask = (health: readonly boolean[], outageBecause: string | undefined) =>
-    etcdQuorumGate({ name: 'cp-1', askEtcd: async () => cluster(...health), outageBecause }).check(
+  const evaluate = (health: readonly boolean[], outageBecause: string | undefined) =>
+    etcdQuorumGate({ name: 'cp-1', queryEtcd: async () => cluster(...health), outageBecause }).check(
       undefined,
       new AbortController().signal,
     );
 
   it('lets the only member stop if it is healthy and a reason is given, and records the reason', async () => {
-    expect(await ask([true], undefined)).toMatchObject({ kind: 'stop', fault: { code: 'agent/only-control-plane' } });
-    expect(await ask([true], 'night')).toMatchObject({ kind: 'pass', overridden: [{ reason: 'night' }] });
-    expect(await ask([false], 'night')).toMatchObject({ kind: 'wait' });
+    expect(await evaluate([true], undefined)).toMatchObject({
+      kind: 'stop',
+      fault: { code: 'agent/only-control-plane' },
+    });
+    expect(await evaluate([true], 'night')).toMatchObject({ kind: 'pass', overridden: [{ reason: 'night' }] });
+    expect(await evaluate([false], 'night')).toMatchObject({ kind: 'wait' });
   });
 
   it('never lets one of two members stop', async () => {
-    expect(await ask([true, true], 'night')).toMatchObject({ kind: 'stop', fault: { code: 'agent/etcd-would-stop' } });
+    expect(await evaluate([true, true], 'night')).toMatchObject({
+      kind: 'stop',
+      fault: { code: 'agent/etcd-would-stop' },
+    });
   });
 });

@@ -60,20 +60,20 @@ export function quorumBlocker(
 
 export interface EtcdQuorumGateOptions extends Pick<DisruptionPolicy, 'outageBecause'> {
   readonly name: string;
-  readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
 }
 
 /**
  * Requires etcd to keep quorum while this control plane is down. It cannot be overridden, with one exception: a
  * single-member etcd cannot diverge from another member, so it may stop if the operator gives a reason with `--outage`.
  */
-export const etcdQuorumGate = ({ name, askEtcd, outageBecause }: EtcdQuorumGateOptions): Gate => ({
+export const etcdQuorumGate = ({ name, queryEtcd, outageBecause }: EtcdQuorumGateOptions): Gate => ({
   id: 'etcd-majority',
   title: 'etcd keeps quorum while a control plane is down',
   hint: 'Run rackwright recover to diagnose and repair the member.',
   isFinal: true,
   async check(_found, signal) {
-    const cluster = await askEtcd(signal);
+    const cluster = await queryEtcd(signal);
     const blocker = quorumBlocker(cluster, name);
     if (blocker === undefined) return pass;
     if (isOnlyMember(cluster, name)) {

@@ -57,14 +57,14 @@ describe('an etcd member may stop', () => {
       const entries = Array.from({ length: count }, (_, at) => entryOf(at));
       for (const members of clustersOf(count)) {
         const cluster = await queryEtcdCluster(entries, answering(members), signal);
-        const areWell = members.every((state) => state === 'well');
+        const areHealthy = members.every((state) => state === 'well');
         for (const [gone, { name }] of entries.entries()) {
           const refusal = quorumBlocker(cluster, name);
-          const told = `${name} of ${members.join(', ')}: ${refusal?.reason}`;
-          expect(refusal === undefined, told).toBe(areWell && electsLeader(members, gone));
+          const description = `${name} of ${members.join(', ')}: ${refusal?.reason}`;
+          expect(refusal === undefined, description).toBe(areHealthy && electsLeader(members, gone));
           // A refusal is transient exactly when waiting can help.
-          if (areWell && refusal !== undefined) expect(refusal.isTransient, told).toBe(false);
-          if (refusal?.isTransient === false) expect(count, told).toBeLessThan(3);
+          if (areHealthy && refusal !== undefined) expect(refusal.isTransient, description).toBe(false);
+          if (refusal?.isTransient === false) expect(count, description).toBeLessThan(3);
         }
       }
     },

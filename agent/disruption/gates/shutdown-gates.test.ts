@@ -11,7 +11,7 @@ const deps: ShutdownGateDeps = {
   spec,
   clock,
   cluster: { kube },
-  askEtcd: kube,
+  queryEtcd: kube,
   claim: clusterLock({ kube, clock, own: 'a test' }),
 };
 const finalOf = (role: string) =>

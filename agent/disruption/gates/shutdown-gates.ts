@@ -17,7 +17,7 @@ export interface ShutdownGateDeps {
   readonly spec: Pick<RackSpec, 'machines'>;
   readonly cluster: Pick<ClusterAccess, 'kube'>;
   readonly claim: Pick<ClusterLock, 'gate'>;
-  readonly askEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
 }
 
@@ -35,7 +35,7 @@ export interface ShutdownState {
  */
 export function shutdownGates(
   { name, role }: MachineSpec,
-  { spec, cluster: { kube }, claim, askEtcd, clock }: ShutdownGateDeps,
+  { spec, cluster: { kube }, claim, queryEtcd, clock }: ShutdownGateDeps,
   policy: DisruptionPolicy,
   batch: readonly string[] = [name],
 ): readonly Gate<ShutdownState>[] {
@@ -47,7 +47,7 @@ export function shutdownGates(
     bootEntryGate(name),
     ...(role === 'controlplane'
       ? [
-          etcdQuorumGate({ name, askEtcd, outageBecause: policy.outageBecause }),
+          etcdQuorumGate({ name, queryEtcd, outageBecause: policy.outageBecause }),
           oneControlPlaneGate(name, controlPlanes, kube),
         ]
       : []),

@@ -69,7 +69,7 @@ it.each<[RegExp, unknown, unknown]>([
   ],
 ])('waits with %s', async (reason, nodes, resources) => {
   const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
-  const saying: KubeClient = { ...client, askService: async ({ path }) => answers[path] ?? [] };
+  const saying: KubeClient = { ...client, getFromService: async ({ path }) => answers[path] ?? [] };
   const [step] = checkVolumesAfterReboot('n1', { spec, kube: (use) => use(saying) }, []);
   await expect(applyStep(step!)).rejects.toThrow(reason);
 });

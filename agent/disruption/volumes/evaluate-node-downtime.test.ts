@@ -62,11 +62,11 @@ describe('evaluateNodeDowntime', () => {
     ['15', 'the replica on n3 is Diskless'],
     ['17', 'the connection from n1 to n2 is StandAlone'],
     ['18', 'the connection from n1 to n3 is Connecting'],
-  ])('blocks every node in recorded DRBD situation %s: %s', (number, says) => {
+  ])('blocks every node in recorded DRBD situation %s: %s', (number, message) => {
     for (const node of ['n1', 'n2', 'n3'])
       expect(forLong(drbdReading(number), node)).toEqual({
         kind: 'held',
-        reason: expect.stringMatching(`^volume r[01]: ${says}$`) as string,
+        reason: expect.stringMatching(`^volume r[01]: ${message}$`) as string,
       });
   });
 

@@ -29,7 +29,7 @@ interface Member extends Partial<Pick<Status, 'leader' | 'errors' | 'isLearner' 
 }
 
 /** Fakes etcd members; any that is not listed is unreachable. Records which ones were asked for a snapshot. */
-const membersOf = (members: Readonly<Record<string, Member>>, asked: string[] = []): CallMember =>
+const membersOf = (members: Readonly<Record<string, Member>>, requests: string[] = []): CallMember =>
   (({ name }, use) => {
     const member = members[name];
     if (member === undefined) return Promise.reject(new Error(`${name} is unreachable`));
@@ -37,7 +37,7 @@ const membersOf = (members: Readonly<Record<string, Member>>, asked: string[] = 
     return use({
       etcdStatus: async () => status,
       async *etcdSnapshot() {
-        asked.push(name);
+        requests.push(name);
         const bytes = member.snapshot ?? real;
         for (let at = 0; at < bytes.length; at += 3000) yield bytes.subarray(at, at + 3000);
       },
@@ -49,8 +49,8 @@ describe('backUpEtcd', () => {
   const ports = { files: nodeFiles, largeFiles: nodeLargeFiles, clock };
   let folder: string;
   let identities: readonly [string];
-  const take = (ask: CallMember) =>
-    backUpEtcd({ spec, ask, identities, folder, signal: new AbortController().signal }, ports);
+  const take = (callMember: CallMember) =>
+    backUpEtcd({ spec, ask: callMember, identities, folder, signal: new AbortController().signal }, ports);
 
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'rackwright-backup-'));
@@ -63,21 +63,26 @@ describe('backUpEtcd', () => {
     expect(backup).toMatchObject({ revision: 8, keys: 7, members: [{ name: 'cp-1' }], from: { isHealthy: true } });
     expect(await readdir(folder)).toEqual([backup.path.slice(folder.length + 1)]);
     expect((await stat(backup.path)).mode & 0o777).toBe(0o600);
-    const sealed = await readFile(backup.path);
-    expect([sealed.toString('latin1', 0, 21), sealed.includes('/registry')]).toEqual(['age-encryption.org/v1', false]);
+    const encrypted = await readFile(backup.path);
+    expect([encrypted.toString('latin1', 0, 21), encrypted.includes('/registry')]).toEqual([
+      'age-encryption.org/v1',
+      false,
+    ]);
     expect(await verifyBackups({ rack: spec.name, folder }, identities, ports)).toMatchObject([
       { path: backup.path, content: { revision: 8 } },
     ]);
   });
 
   it('prefers a healthy member, and uses any reachable member without quorum', async () => {
-    const asked: string[] = [];
+    const requests: string[] = [];
     const learner = { leader: 1n, isLearner: true, raftAppliedIndex: 9n };
     await take(
-      membersOf({ 'cp-1': learner, 'cp-2': { errors: ['etcdserver: no leader'] }, 'cp-3': { leader: 1n } }, asked),
+      membersOf({ 'cp-1': learner, 'cp-2': { errors: ['etcdserver: no leader'] }, 'cp-3': { leader: 1n } }, requests),
     );
-    const alone = await take(membersOf({ 'cp-1': { raftAppliedIndex: 5n }, 'cp-2': { raftAppliedIndex: 7n } }, asked));
-    expect([asked, alone.from.isHealthy]).toEqual([['cp-3', 'cp-2'], false]);
+    const alone = await take(
+      membersOf({ 'cp-1': { raftAppliedIndex: 5n }, 'cp-2': { raftAppliedIndex: 7n } }, requests),
+    );
+    expect([requests, alone.from.isHealthy]).toEqual([['cp-3', 'cp-2'], false]);
     // Both backups were taken in the same second.
     expect(await readdir(folder)).toHaveLength(2);
   });
@@ -98,9 +103,13 @@ describe('backUpEtcd', () => {
 
   it('distinguishes intact backups from modified ones and those encrypted to another identity', async () => {
     const { path } = await take(membersOf({ 'cp-1': { leader: 1n } }));
-    const sealed = await readFile(path);
-    await nodeFiles.writeAtomically(join(folder, 'rack-7-etcd-20200101T000000Z.db.age'), sealed.subarray(0, -9), 0o600);
-    await nodeFiles.writeAtomically(join(folder, 'rack-70-etcd-20200101T000000Z.db.age'), sealed, 0o600);
+    const encrypted = await readFile(path);
+    await nodeFiles.writeAtomically(
+      join(folder, 'rack-7-etcd-20200101T000000Z.db.age'),
+      encrypted.subarray(0, -9),
+      0o600,
+    );
+    await nodeFiles.writeAtomically(join(folder, 'rack-70-etcd-20200101T000000Z.db.age'), encrypted, 0o600);
     const of = { rack: spec.name, folder };
     const locked = { content: { code: 'talos/secrets-locked' } };
     expect(await verifyBackups(of, identities, ports)).toMatchObject([{ content: { keys: 7 } }, locked]);

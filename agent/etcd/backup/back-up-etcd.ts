@@ -23,10 +23,10 @@ export async function backUpEtcd(job: BackupJob, ports: BackupPorts & { readonly
   let first: Fault | undefined;
   for (const from of await rankSnapshotSources(controlPlanes, job.ask, job.signal)) {
     try {
-      const kept = await job.ask(from.entry, (client) =>
+      const saved = await job.ask(from.entry, (client) =>
         saveSnapshot({ machine: from.entry.name, pieces: client.etcdSnapshot({ signal: job.signal }) }, job, ports),
       );
-      return { ...kept, from };
+      return { ...saved, from };
     } catch (thrown) {
       first ??= faultFrom(thrown);
       if (job.signal.aborted) break;

@@ -27,12 +27,12 @@ export function backupDeps(
       if (first === undefined) throw identityMissing({ path: folder, identityPath });
       await ports.files.makeDirectory(folder, 0o700);
       const failedMembers = new Set<string>();
-      const ask: CallMember = (entry, use) =>
+      const callMember: CallMember = (entry, use) =>
         cluster.talos(entry, use).catch((thrown: unknown) => {
           failedMembers.add(entry.name);
           throw thrown;
         });
-      const backup = await backUpEtcd({ spec, ask, identities: [first, ...others], folder, signal }, ports);
+      const backup = await backUpEtcd({ spec, ask: callMember, identities: [first, ...others], folder, signal }, ports);
       const without =
         failedMembers.size === 0 ? '' : ` (could not get a snapshot from ${[...failedMembers].join(', ')})`;
       options.emit({ type: 'file.written', path: backup.path, what: `etcd backup${without}` });

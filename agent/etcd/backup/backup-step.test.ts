@@ -19,15 +19,15 @@ it('takes a backup unless a recent one exists, and accepts one that took long to
         await clock.sleep(minutes(40));
       },
     });
-  const ask = (step: ReturnType<typeof make>) =>
+  const checkStep = (step: ReturnType<typeof make>) =>
     step.check({ uncertain: false, confirmed: true }, new AbortController().signal);
   const first = make();
-  expect(await ask(first)).toMatchObject({ kind: 'todo' });
+  expect(await checkStep(first)).toMatchObject({ kind: 'todo' });
   await applyStep(first);
-  expect(await ask(first)).toEqual({ kind: 'done' });
-  expect(await ask(make())).toMatchObject({ kind: 'todo' });
+  expect(await checkStep(first)).toEqual({ kind: 'done' });
+  expect(await checkStep(make())).toMatchObject({ kind: 'todo' });
   newest = clock.now().toISOString();
-  expect(await ask(make())).toEqual({ kind: 'done' });
+  expect(await checkStep(make())).toEqual({ kind: 'done' });
 });
 
 it('does not count a future-dated backup as recent', async () => {

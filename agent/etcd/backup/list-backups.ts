@@ -66,13 +66,13 @@ export async function verifyBackups(
  */
 export async function pruneBackups(
   of: BackupLocation,
-  keep: RetentionPolicy,
+  retention: RetentionPolicy,
   taken: string,
   { largeFiles }: { readonly largeFiles: Pick<LargeFiles, 'list' | 'remove'> },
 ): Promise<readonly string[]> {
   const takenAt = parseBackupTime(of.rack, basename(taken));
   if (takenAt === undefined) return [];
-  const old = backupsPastRetention(await findBackups(of, { largeFiles }), keep, takenAt).map(({ path }) => path);
+  const old = backupsPastRetention(await findBackups(of, { largeFiles }), retention, takenAt).map(({ path }) => path);
   for (const path of old) await largeFiles.remove(path);
   return old;
 }

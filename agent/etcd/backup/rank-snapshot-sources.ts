@@ -32,14 +32,14 @@ const memberCorrupt = defineFault<{ name: string }>('agent/member-corrupt', {
  */
 export async function rankSnapshotSources(
   controlPlanes: readonly MachineSpec[],
-  ask: CallMember,
+  callMember: CallMember,
   signal: AbortSignal,
 ): Promise<readonly SnapshotSource[]> {
   const faults: Fault[] = [];
   const views = await Promise.all(
     controlPlanes.map(async (entry) => {
       try {
-        const status = await ask(entry, (client) => client.etcdStatus({ signal }));
+        const status = await callMember(entry, (client) => client.etcdStatus({ signal }));
         const isHealthy = status.leader !== undefined && status.errors.length === 0 && !status.isLearner;
         if (corruptMembers(status.errors).includes(status.memberId)) throw memberCorrupt({ name: entry.name });
         return [{ entry, isHealthy, isLearner: status.isLearner, applied: status.raftAppliedIndex }];

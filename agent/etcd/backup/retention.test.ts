@@ -4,8 +4,8 @@ import { backupsPastRetention } from './retention.ts';
 const backups = ['2026-03-10', '2026-03-09', '2026-03-01', '2026-01-01'].map((day) => ({
   takenAt: `${day}T06:00:00Z`,
 }));
-const gone = (keep: Parameters<typeof backupsPastRetention>[1], taken = 0) =>
-  backupsPastRetention(backups, keep, backups[taken]?.takenAt ?? '').map(({ takenAt }) => takenAt.slice(0, 10));
+const gone = (retention: Parameters<typeof backupsPastRetention>[1], taken = 0) =>
+  backupsPastRetention(backups, retention, backups[taken]?.takenAt ?? '').map(({ takenAt }) => takenAt.slice(0, 10));
 
 it('retains a backup by count or by age, and retains all without a rule', () => {
   expect(gone({})).toEqual([]);

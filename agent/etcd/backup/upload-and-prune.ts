@@ -14,7 +14,7 @@ export interface UploadAndPruneOptions {
   readonly keep: RetentionPolicy;
   /** Opens the bucket that receives a copy, if one is configured. A failure is recorded in `stateDirectory`. */
   readonly openBucket: () => Promise<Bucket | undefined>;
-  readonly keepCopies: RetentionPolicy;
+  readonly bucketRetention: RetentionPolicy;
   readonly stateDirectory: string;
   readonly signal: AbortSignal;
   readonly tell: (what: 'copied' | 'removed', path: string) => void;
@@ -26,7 +26,7 @@ export interface UploadAndPruneOptions {
  * backups of the healthy cluster.
  */
 export async function uploadAndPrune(
-  { rack, backup, folder, keep, openBucket, keepCopies, stateDirectory, signal, tell }: UploadAndPruneOptions,
+  { rack, backup, folder, keep, openBucket, bucketRetention, stateDirectory, signal, tell }: UploadAndPruneOptions,
   ports: { readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'>; readonly largeFiles: LargeFiles },
 ): Promise<void> {
   const { path, from } = backup;
@@ -36,6 +36,6 @@ export async function uploadAndPrune(
     const bucket = await openBucket();
     if (bucket === undefined) return;
     tell('copied', await copyToBucket(path, bucket, signal, ports));
-    if (from.isHealthy) reportRemoved(await pruneBucketBackups({ rack, bucket }, keepCopies, path, signal));
+    if (from.isHealthy) reportRemoved(await pruneBucketBackups({ rack, bucket }, bucketRetention, path, signal));
   });
 }

@@ -18,8 +18,8 @@ export async function readSlowSyncs(
     .toString()
     .split('\n')
     .flatMap((line) => {
-      const said = parseWarning(line);
-      return said !== undefined && now - (parseTimestamp(said.ts) ?? 0) < recent ? [said.took] : [];
+      const warning = parseWarning(line);
+      return warning !== undefined && now - (parseTimestamp(warning.ts) ?? 0) < recent ? [warning.took] : [];
     });
 }
 

@@ -13,8 +13,8 @@ function clientOfCp1(volumes: Readonly<Record<string, string>>) {
   const listed = Object.entries(volumes).map(([id, type]) => ({ id, spec: { type } }));
   const client = {
     reset,
-    cosiList: async (...asked: Parameters<TalosClient['cosiList']>) =>
-      asked[0].type === resourceKinds.volumeStatuses.type ? listed : real.cosiList(...asked),
+    cosiList: async (...args: Parameters<TalosClient['cosiList']>) =>
+      args[0].type === resourceKinds.volumeStatuses.type ? listed : real.cosiList(...args),
   };
   return { client: client as unknown as TalosClient, reset };
 }

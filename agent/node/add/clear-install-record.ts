@@ -16,6 +16,6 @@ export const forgetInstall = (
   machine: name,
   after,
   timeout: minutes(1),
-  check: async () => (memory.installOf(name).isBegun ? todo('is recorded as installed') : done),
+  check: async () => (memory.installOf(name).wasStarted ? todo('is recorded as installed') : done),
   apply: () => memory.forgetInstall(name, `${name} has lost its config`),
 });

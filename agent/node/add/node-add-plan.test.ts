@@ -17,9 +17,9 @@ const only = (...names: string[]) => healthySpec.machines.filter(({ name }) => n
 async function gate(added: readonly string[], voters: readonly (readonly string[])[]) {
   const clock = new VirtualClock();
   const journal = await Journal.open('/journal', { files: new MemoryFiles(), clock });
-  let looks = 0;
+  let polls = 0;
   const talos: UseEtcdClient = (entry, use) => {
-    const now = voters[Math.min(looks, voters.length - 1)] ?? [];
+    const now = voters[Math.min(polls, voters.length - 1)] ?? [];
     const idOf = (name: string) => BigInt(name.slice(-1));
     return use({
       etcdMembers: async () =>
@@ -28,7 +28,7 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
       etcdAlarms: async () => [],
     });
   };
-  const site = {
+  const deps = {
     spec: healthySpec,
     machine: (name: string) => ({
       entry: only(name)[0],
@@ -38,13 +38,13 @@ async function gate(added: readonly string[], voters: readonly (readonly string[
     }),
     etcdCluster: async (entries: typeof controlPlanes, signal: AbortSignal) => {
       const cluster = await queryEtcdCluster(entries, talos, signal, controlPlanes);
-      looks++;
+      polls++;
       return cluster;
     },
     talosconfig: { what: 'talosconfig', path: '/talosconfig' },
     kube: () => Promise.reject(new Error('unexpected call')),
   } as unknown as InstallDeps;
-  const steps = etcdReadyPlan(site, only(...added));
+  const steps = etcdReadyPlan(deps, only(...added));
   const { done, failed, held } = await runPlan({
     ...{ plan: steps, journal, clock, emit: () => undefined, pollEvery: millis(2000), pause: never, stop: never },
   });
@@ -83,13 +83,13 @@ describe('etcdReadyPlan', () => {
 });
 
 describe('nodeAddPlan', () => {
-  const site = {
+  const deps = {
     spec: healthySpec,
     machine: (name: string) => ({ entry: only(name)[0], clock: new VirtualClock(), gates: [] }),
     talosconfig: { what: 'talosconfig', path: '/talosconfig' },
   } as unknown as InstallDeps;
   const registered = (...added: string[]) =>
-    nodeAddPlan(site, only(...added)).flatMap(({ title }) => (title.includes('registered') ? [title] : []));
+    nodeAddPlan(deps, only(...added)).flatMap(({ title }) => (title.includes('registered') ? [title] : []));
 
   it('checks only the added nodes in Kubernetes, and none if nothing is added', () => {
     expect(registered()).toEqual([]);

@@ -25,13 +25,13 @@ function listening(
 ) {
   const clock = new VirtualClock();
   const world = { answer: first, ready };
-  const asked = new Set<string>();
+  const queried = new Set<string>();
   const step = confirmUnreachable({
     name: 'cp-1',
     isIt: (identity) => matchesEntry(entry!, identity),
     addresses: () => ['10.0.0.11', '10.0.0.101'],
     look: async (address) => {
-      asked.add(address);
+      queried.add(address);
       if (typeof world.answer === 'string') throw fault(world.answer);
       return world.answer;
     },
@@ -49,20 +49,20 @@ function listening(
     },
     clock,
   });
-  return { world, clock, asked, check: () => step.check(never, signal) };
+  return { world, clock, asked: queried, check: () => step.check(never, signal) };
 }
 
 describe('confirmUnreachable', () => {
   it.each(['Unknown', 'none'] as const)(
     'is done after one minute unreachable, with Ready=%s in Kubernetes',
     async (ready) => {
-      const { check, clock, asked } = listening('talos/unreachable', ready);
+      const { check, clock, asked: queried } = listening('talos/unreachable', ready);
       expect(await check()).toMatchObject({ kind: 'blocked' });
       await clock.sleep(seconds(59));
       expect(await check()).toMatchObject({ kind: 'blocked' });
       await clock.sleep(seconds(1));
       expect(await check()).toEqual({ kind: 'done' });
-      expect([...asked]).toEqual(['10.0.0.11', '10.0.0.101']);
+      expect([...queried]).toEqual(['10.0.0.11', '10.0.0.101']);
     },
   );
 

@@ -3,9 +3,9 @@ import { deadMemberRemovalBlocker, removalBlocker } from '../../../rack/access/e
 import { type LeaveEtcd, quorumAtRisk } from '../../etcd/member/leave-etcd.ts';
 
 const removalCheck =
-  (name: string, ask: LeaveEtcd['ask'], reasonNotTo: typeof removalBlocker, hint = ''): Gate['check'] =>
+  (name: string, useEtcd: LeaveEtcd['ask'], reasonNotTo: typeof removalBlocker, hint = ''): Gate['check'] =>
   async (_found, signal) => {
-    const cluster = await ask(signal);
+    const cluster = await useEtcd(signal);
     if (cluster.members.length === 0) return wait(cluster.problems.join('; '));
     const member = cluster.members.find(({ hostname, isTold }) => hostname === name && !isTold);
     const reason = member && reasonNotTo(cluster, member.id);
@@ -16,23 +16,23 @@ const removalCheck =
  * Checks that quorum survives powering off the machine. Its etcd may still vote, and be needed, even though its Talos
  * API is unreachable.
  */
-export const quorumWithoutMemberGate = (name: string, ask: LeaveEtcd['ask']): Gate => ({
+export const quorumWithoutMemberGate = (name: string, useEtcd: LeaveEtcd['ask']): Gate => ({
   id: 'etcd-bears',
   title: 'etcd has quorum without the dead machine',
   isFinal: true,
-  check: removalCheck(name, ask, removalBlocker),
+  check: removalCheck(name, useEtcd, removalBlocker),
 });
 
 /**
  * Checks that all other members are healthy. With a second member down the cause is unclear, so only an operator who
  * knows that both are lost may override this gate. The quorum check cannot be overridden.
  */
-export const otherMembersHealthyGate = (name: string, ask: LeaveEtcd['ask']): Gate => ({
+export const otherMembersHealthyGate = (name: string, useEtcd: LeaveEtcd['ask']): Gate => ({
   id: 'others-well',
   title: 'All other etcd members are healthy',
   check: removalCheck(
     name,
-    ask,
+    useEtcd,
     deadMemberRemovalBlocker,
     ' (if both are permanently lost: rackwright recover --override etcd-members-healthy=REASON)',
   ),

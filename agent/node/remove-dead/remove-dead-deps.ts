@@ -40,7 +40,7 @@ export function removeDeadDeps(
     },
     backup: backupDeps(rack, [name]),
     removed: {
-      isNoted: () => !memory.installOf(name).isBegun && memory.removedMachines().some((one) => one.name === name),
+      isNoted: () => !memory.installOf(name).wasStarted && memory.removedMachines().some((one) => one.name === name),
       async note() {
         // Collect every known MAC address: those recorded at install (or else the rack file's), and those observed
         // since.

@@ -29,8 +29,8 @@ function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
   const left: bigint[] = [];
   const kube = () => Promise.reject(new Error('unexpected Kubernetes call'));
   const step = { id: 'claim-cluster', title: '', after: [], timeout: minutes(1), check: async () => done };
-  const told: string[] = [];
-  const power = { by: 'its switch', status: async () => switched, off: async (how: string) => void told.push(how) };
+  const reported: string[] = [];
+  const power = { by: 'its switch', status: async () => switched, off: async (how: string) => void reported.push(how) };
   const plan = removeDeadPlan({
     entry,
     fence: switched && fenceBy(name, power as unknown as MachinePower, new VirtualClock()),
@@ -42,7 +42,7 @@ function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
     claim: { step, gate: { id: 'cluster-claim', title: '', check: async () => pass } },
   });
   const leave = plan.find(({ id }) => id === `leave-etcd/${name}`)!;
-  return { plan, told, left, check: () => leave.check(never, signal), apply: () => applyStep(leave) };
+  return { plan, told: reported, left, check: () => leave.check(never, signal), apply: () => applyStep(leave) };
 }
 
 describe('removeDeadPlan', () => {
@@ -60,14 +60,14 @@ describe('removeDeadPlan', () => {
 
   it('fences a machine with power control, and removes nothing while it reports on', async () => {
     const cluster = clusterOf('cp-1', 'cp-2!', 'cp-3');
-    const { plan, told, apply, left } = planFor('cp-2', cluster, 'on');
+    const { plan, told: reported, apply, left } = planFor('cp-2', cluster, 'on');
     expect(plan.slice(0, 3).map(({ id, after }) => [id, after])).toEqual([
       ['silent/cp-2', []],
       ['switch-off/cp-2', ['silent/cp-2']],
       ['backup-etcd', ['switch-off/cp-2']],
     ]);
     await applyStep(plan[1]!);
-    expect(told).toEqual(['hard']);
+    expect(reported).toEqual(['hard']);
     await expect(apply()).rejects.toMatchObject({ code: 'agent/on-again' });
     expect(left).toEqual([]);
     await planFor('cp-2', cluster, 'off').apply();
@@ -90,9 +90,9 @@ describe('removeDeadPlan', () => {
   });
 
   it('does not power off an unreachable machine whose vote may be needed', async () => {
-    const { plan, told } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3!'), 'on');
+    const { plan, told: reported } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3!'), 'on');
     await expect(applyStep(plan[1]!)).rejects.toMatchObject({ code: 'installer/quorum-in-danger' });
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
   it('removes no member for a worker, or for a member that has already left', async () => {

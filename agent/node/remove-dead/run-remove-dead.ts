@@ -58,8 +58,8 @@ export async function proposeRemoveDead(
       const leave = plan.find(({ id }) => id === `leave-etcd/${name}`);
       const leaving = await leave?.check({ uncertain: false, confirmed: false }, stop);
       if (leaving?.kind === 'blocked') throw removalBlocked({ name, why: leaving.reason });
-      const othersWell = otherMembersHealthyGate(name, removeDeadDeps(rack, entry, { isKubeReachable }).etcd.ask);
-      const answer = gateOverrides?.has(othersWell.id) ? undefined : await othersWell.check(undefined, stop);
+      const othersHealthy = otherMembersHealthyGate(name, removeDeadDeps(rack, entry, { isKubeReachable }).etcd.ask);
+      const answer = gateOverrides?.has(othersHealthy.id) ? undefined : await othersHealthy.check(undefined, stop);
       if (answer?.kind === 'stop') throw answer.fault;
       // Report a missing --confirm at once. The plan itself confirms unreachability again.
       if (fence === undefined && approval.yes && approval.confirm.length === 0) return undefined;

@@ -5,17 +5,17 @@ import { storageReading } from '../../../cluster/linstor/storage-reading.ts';
 import { drbdReading, linstorAnswer, linstorReading } from '../../../test/recorded/recorded-storage.ts';
 import { describeEvacuation, evacuationBlockers, nodeLostBlockers } from './replica-blockers.ts';
 
-const whole = linstorReading('view-resources-2-plus-tiebreaker');
+const inSync = linstorReading('view-resources-2-plus-tiebreaker');
 const on = (...nodes: string[]): StorageReading => ({
-  ...whole,
-  replicas: whole.replicas.filter(({ node }) => nodes.includes(node)),
+  ...inSync,
+  replicas: inSync.replicas.filter(({ node }) => nodes.includes(node)),
 });
 
 describe('replicas on a node that is being removed', () => {
   it('can move if they are healthy and another pool has no replica', () => {
-    expect(evacuationBlockers(whole, 'n1', new Map())).toEqual([]);
-    const pools = whole.pools.map((pool) => (pool.node === 'n3' ? { ...pool, name: 'bulk' } : pool));
-    expect(evacuationBlockers({ ...whole, pools }, 'n1', new Map())).toEqual([
+    expect(evacuationBlockers(inSync, 'n1', new Map())).toEqual([]);
+    const pools = inSync.pools.map((pool) => (pool.node === 'n3' ? { ...pool, name: 'bulk' } : pool));
+    expect(evacuationBlockers({ ...inSync, pools }, 'n1', new Map())).toEqual([
       'vol1 already has a replica on every node with its storage pool',
     ]);
   });
@@ -25,8 +25,8 @@ describe('replicas on a node that is being removed', () => {
     ['b', [expect.stringContaining('every failure domain')]],
   ])('can move within their failure domain, but not into one that keeps a replica (%s)', (third, reasons) => {
     const zones = new Map(Object.entries({ n1: 'a', n2: 'b', n3: third }));
-    const wished = new Map([['vol1', { count: 2, hasRules: false, zones }]]);
-    expect(evacuationBlockers(whole, 'n1', wished)).toEqual(reasons);
+    const desired = new Map([['vol1', { count: 2, hasRules: false, zones }]]);
+    expect(evacuationBlockers(inSync, 'n1', desired)).toEqual(reasons);
   });
 
   it.each(['disconnected', 'syncing', 'fresh'])('cannot move while LINSTOR shows them %s', (state) => {
@@ -42,7 +42,7 @@ describe('replicas on a node that is being removed', () => {
 
 describe('replicas on a dead node', () => {
   it('can be discarded if the remaining replicas are healthy and have quorum', () => {
-    expect([whole, drbdReading('04')].flatMap((reading) => nodeLostBlockers(reading, 'n1'))).toEqual([]);
+    expect([inSync, drbdReading('04')].flatMap((reading) => nodeLostBlockers(reading, 'n1'))).toEqual([]);
   });
 
   // The scores are DRBD's promotion scores in recordings 09 and 06.
@@ -53,7 +53,7 @@ describe('replicas on a dead node', () => {
     const told = JSON.stringify(linstorAnswer('view-resources-2-plus-tiebreaker'));
     const scored: unknown = JSON.parse(told.replaceAll('"connections"', `"promotion_score":${score},"connections"`));
     const { replicas } = storageReading({ nodes: [], pools: [], resources: resourcesResponse.parse(scored) });
-    expect(nodeLostBlockers({ ...whole, replicas }, 'n1')).toEqual(reasons);
+    expect(nodeLostBlockers({ ...inSync, replicas }, 'n1')).toEqual(reasons);
   });
 
   it.each([

@@ -14,12 +14,12 @@ const diskfulResourcesOn = (reading: StorageReading, name: string) =>
 export const evacuationBlockers = (
   reading: StorageReading,
   name: string,
-  wished: ReadonlyMap<string, DesiredReplicas>,
+  desired: ReadonlyMap<string, DesiredReplicas>,
 ): readonly string[] =>
   diskfulResourcesOn(reading, name).flatMap(([resource, replicas]) => {
     if (replicas.some(({ hasDrbd }) => !hasDrbd)) return [`${resource} is a local volume and is not replicated`];
-    const [trouble] = drbdResourceProblems(replicas, reading.nodes);
-    if (trouble !== undefined) return [`${resource}: ${trouble}`];
+    const [problem] = drbdResourceProblems(replicas, reading.nodes);
+    if (problem !== undefined) return [`${resource}: ${problem}`];
     const copies = replicas.filter(({ isDiskless }) => !isDiskless);
     const places = reading.pools
       .filter((pool) => pool.problems.length + linstorNodeProblems(pool.node, reading.nodes).length === 0)
@@ -27,7 +27,7 @@ export const evacuationBlockers = (
       .filter((pool) => copies.every(({ node }) => node !== pool.node));
     if (places.length === 0) return [`${resource} already has a replica on every node with its storage pool`];
     const staying = copies.filter(({ node }) => node !== name);
-    return places.some((pool) => isInOtherFailureDomain(pool, staying, wished.get(resource)?.zones))
+    return places.some((pool) => isInOtherFailureDomain(pool, staying, desired.get(resource)?.zones))
       ? []
       : [`${resource} already has a replica in every failure domain with a pool for it`];
   });
@@ -46,7 +46,7 @@ export const nodeLostBlockers = (reading: StorageReading, name: string): readonl
       return [`DRBD will not promote the remaining replicas of ${resource}, which may be outdated`];
     return drbdResourceProblems(left, reading.nodes)
       .slice(0, 1)
-      .map((trouble) => `${resource}: ${trouble}`);
+      .map((problem) => `${resource}: ${problem}`);
   });
 
 /** Describes what an evacuation is waiting for. Returns `undefined` once nothing is left on the node. */

@@ -28,16 +28,16 @@ const reached = new Set<string>();
 /** Runs `node replace`. Of the install, only the gates are real. */
 const replaceOn =
   (rack: InMemoryRack, twins: string[]): InMemoryCommand =>
-  async (open, entry, wish) => {
+  async (open, entry, options) => {
     const { name } = entry;
-    const early = await vacateSlot(open, entry, wish);
+    const early = await vacateSlot(open, entry, options);
     if (early !== undefined || open.memory.installOf(name).isConfirmed || !rack.machine(name).isOn) return early;
     const members = rack.spec.machines.filter((one) => one.role === 'controlplane' && one !== entry);
     const gates = [
       etcdHealthGate({ what: name, ask: (signal) => open.cluster.etcdCluster(members, signal), clock: rack.clock }),
     ];
     const step = { id: installStepId(name), title: '', after: [], timeout: minutes(1), check: async () => done, gates };
-    const answer = await evaluateGates(withPredecessorGates(open, [step])[0]?.gates ?? [], undefined, wish.stop);
+    const answer = await evaluateGates(withPredecessorGates(open, [step])[0]?.gates ?? [], undefined, options.stop);
     if (answer.kind === 'stop') throw answer.fault;
     if (answer.kind === 'wait') return { kind: 'interrupted' };
     // A machine that is off and not quarantined could return unnoticed.

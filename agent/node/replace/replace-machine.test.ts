@@ -24,7 +24,7 @@ describe('the LINSTOR node of a replaced machine', () => {
 
   it('is removed even if the controller is unavailable at first', async () => {
     const rack = await withSuccessor();
-    vi.spyOn(rack.kubernetes.client, 'askService').mockRejectedValueOnce(new Error('no endpoints'));
+    vi.spyOn(rack.kubernetes.client, 'getFromService').mockRejectedValueOnce(new Error('no endpoints'));
     expect([await rack.run(vacateSlot, 'node-1'), isKnown(rack)]).toEqual(['done', false]);
   });
 
@@ -32,7 +32,7 @@ describe('the LINSTOR node of a replaced machine', () => {
     const rack = await withSuccessor(1);
     expect(await rack.run(vacateSlot, 'node-1')).toBe('agent/copies-needed');
     const kept = await rack.run(
-      (open, entry, wish) => vacateSlot(open, entry, { ...wish, keepsStorage: true }),
+      (open, entry, options) => vacateSlot(open, entry, { ...options, keepsStorage: true }),
       'node-1',
     );
     expect([kept, isKnown(rack)]).toEqual(['done', true]);
@@ -67,9 +67,9 @@ describe('a machine whose entry already describes its replacement', () => {
 });
 
 describe('dead etcd members', () => {
-  const overriding: InMemoryCommand = (open, entry, wish) => {
+  const overriding: InMemoryCommand = (open, entry, options) => {
     const gateOverrides = new Map([['others-well', 'lost in a fire']]);
-    return vacateSlot({ ...open, options: { ...open.options, gateOverrides } }, entry, wish);
+    return vacateSlot({ ...open, options: { ...open.options, gateOverrides } }, entry, options);
   };
   async function without(...dead: readonly string[]) {
     const rack = await InMemoryRack.start({ controlPlanes: 5 });

@@ -4,10 +4,10 @@ import { decodeMachineHistory } from '../../../rack/memory/machine-history.ts';
 import { classifyEarlierReset } from './earlier-reset.ts';
 
 const never: StepHistory = { uncertain: false, confirmed: false };
-const begun: StepHistory = { uncertain: true, confirmed: false, memory: { bootMark: 'b1' } };
+const started: StepHistory = { uncertain: true, confirmed: false, memory: { bootMark: 'b1' } };
 const installed: StepHistory = { uncertain: false, confirmed: true };
 
-const judge = (reset: StepHistory, install: StepHistory, talos: Parameters<typeof classifyEarlierReset>[2]) =>
+const evaluate = (reset: StepHistory, install: StepHistory, talos: Parameters<typeof classifyEarlierReset>[2]) =>
   classifyEarlierReset(
     { installOf: () => decodeMachineHistory(install), resetOf: () => decodeMachineHistory(reset) },
     'cp-1',
@@ -15,14 +15,18 @@ const judge = (reset: StepHistory, install: StepHistory, talos: Parameters<typeo
   );
 
 describe('classifyEarlierReset', () => {
-  it.each<[string, Parameters<typeof judge>, string]>([
+  it.each<[string, Parameters<typeof evaluate>, string]>([
     ['that never started', [never, installed, { mode: 'configured', bootMark: 'b1' }], 'none'],
-    ['requested during the current boot', [begun, never, { mode: 'configured', bootMark: 'b1' }], 'going-on'],
-    ['of a machine in maintenance mode', [begun, never, { mode: 'maintenance', bootMark: 'b2' }], 'going-on'],
-    ['of a machine that was reinstalled', [begun, installed, { mode: 'configured', bootMark: 'b9' }], 'void'],
-    ['of a machine that booted from its disk again', [begun, never, { mode: 'configured', bootMark: 'b2' }], 'failed'],
-    ['of an unreachable machine', [begun, never, undefined], 'failed'],
+    ['requested during the current boot', [started, never, { mode: 'configured', bootMark: 'b1' }], 'going-on'],
+    ['of a machine in maintenance mode', [started, never, { mode: 'maintenance', bootMark: 'b2' }], 'going-on'],
+    ['of a machine that was reinstalled', [started, installed, { mode: 'configured', bootMark: 'b9' }], 'void'],
+    [
+      'of a machine that booted from its disk again',
+      [started, never, { mode: 'configured', bootMark: 'b2' }],
+      'failed',
+    ],
+    ['of an unreachable machine', [started, never, undefined], 'failed'],
   ])('classifies a reset %s', (_what, [reset, install, talos], verdict) => {
-    expect(judge(reset, install, talos)).toBe(verdict);
+    expect(evaluate(reset, install, talos)).toBe(verdict);
   });
 });

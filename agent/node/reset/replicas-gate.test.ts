@@ -9,11 +9,11 @@ import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
 import { replicasGate } from './replicas-gate.ts';
 import { type ResetDeps, resetPlan } from './reset-plan.ts';
 
-const whole = linstorAnswer('view-resources-2-plus-tiebreaker') as readonly object[];
+const inSync = linstorAnswer('view-resources-2-plus-tiebreaker') as readonly object[];
 const usual = {
   ...{
     nodes: linstorAnswer('nodes-online'),
-    resources: whole as unknown,
+    resources: inSync as unknown,
     isKubeReachable: true,
     local: [] as KubeObject[],
     otherSignatures: [] as string[],
@@ -31,7 +31,7 @@ function planFor(given: Partial<typeof usual>) {
   const list: KubeClient['list'] = async (version, kind) =>
     kind === 'PersistentVolume' ? local : client.list(version, kind);
   const kube = <T>(use: (client: KubeClient) => T) =>
-    use({ ...client, list, askService: async ({ path }) => answers[path] ?? linstorAnswer('view-storage-pools') });
+    use({ ...client, list, getFromService: async ({ path }) => answers[path] ?? linstorAnswer('view-storage-pools') });
   const others = (given.otherSignatures ?? []).map((signature) => ({
     id: 'serial sdb' as DiskId,
     disk: { name: 'sdb', serial: 'sdb', signatures: [signature] },
@@ -57,7 +57,7 @@ function planFor(given: Partial<typeof usual>) {
   } as unknown as ResetDeps);
 }
 
-const alone = { resources: whole.slice(0, 1) };
+const alone = { resources: inSync.slice(0, 1) };
 const allowed = { ...alone, offlineBecause: 'scratch' };
 const inLocalPool = { resources: [], devices: [], local: [localVolume('orders', 'n1')] };
 const evacuated = [{ name: 'n1', connection_status: 'ONLINE', flags: ['EVACUATE'] }];
@@ -98,6 +98,6 @@ it.each<[string, string, Partial<typeof usual>]>([
 });
 
 it('evaluates the gate before the cordon and the etcd removal too', () => {
-  const asking = planFor({}).filter(({ gates = [] }) => gates.some(({ id }) => id === 'drbd'));
-  expect(asking.map(({ id }) => id)).toEqual(['cordon/n1', 'leave-etcd/n1', 'reset/n1']);
+  const gatedSteps = planFor({}).filter(({ gates = [] }) => gates.some(({ id }) => id === 'drbd'));
+  expect(gatedSteps.map(({ id }) => id)).toEqual(['cordon/n1', 'leave-etcd/n1', 'reset/n1']);
 });

@@ -81,10 +81,10 @@ function volumesAtRisk(
     .filter(({ node, kind }) => isPoolFree && node === entry.name && /^(LVM|ZFS)/.test(kind))
     .filter(({ name }) => poolsOf(entry).some((pool) => pool.name === name));
   return resourcesOn(reading, entry.name).flatMap(([resource, parts]) => {
-    const isKept = parts.some(
+    const isRetained = parts.some(
       ({ node, isDiskless, volumes }) =>
         !isDiskless && (node !== entry.name || volumes.every(({ pool }) => spared.some(({ name }) => name === pool))),
     );
-    return isKept ? [] : [resource];
+    return isRetained ? [] : [resource];
   });
 }

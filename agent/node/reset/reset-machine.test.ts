@@ -12,7 +12,7 @@ import { resetMachine } from './reset-machine.ts';
 const entry: MachineSpec = { name: 'cp-3', role: 'controlplane', address: '10.0.0.13', disk: { serial: 'S3' } };
 const { signal } = new AbortController();
 const never: StepHistory = { uncertain: false, confirmed: false };
-const told: StepHistory = {
+const history: StepHistory = {
   ...{ uncertain: true, confirmed: false },
   memory: { bootMark: 'b1', disk: 'serial serial-sda' },
 };
@@ -57,21 +57,21 @@ function step(first: object, approved: DiskId | undefined = approvedDisk) {
 describe('resetMachine', () => {
   it('records the boot ID, clears the install before wiping, and is done in maintenance mode with an empty disk', async () => {
     const { check, apply, did, becomes } = step(running);
-    expect(await check(never)).toMatchObject({ kind: 'todo', memory: told.memory });
+    expect(await check(never)).toMatchObject({ kind: 'todo', memory: history.memory });
     await apply();
     expect(did).toEqual(['forgotten', 'reset']);
     becomes({ ...running, stage: 'resetting' });
-    expect(await check(told)).toMatchObject({ kind: 'blocked' });
+    expect(await check(history)).toMatchObject({ kind: 'blocked' });
     becomes(wiped);
-    expect(await check(told)).toEqual({ kind: 'done' });
+    expect(await check(history)).toEqual({ kind: 'done' });
   });
 
   it('resends the reset after a crash between the journal record and the call', async () => {
-    expect(await step(running).check(told)).toMatchObject({ kind: 'todo', untouched: true });
+    expect(await step(running).check(history)).toMatchObject({ kind: 'todo', untouched: true });
   });
 
   it('does not automatically retry on a machine that booted from its disk again', async () => {
-    await expect(step({ ...running, bootMark: 'b2' }).check(told)).rejects.toMatchObject({
+    await expect(step({ ...running, bootMark: 'b2' }).check(history)).rejects.toMatchObject({
       code: 'installer/reset-failed',
     });
   });
@@ -95,7 +95,7 @@ describe('resetMachine', () => {
     ['the wiped disk is missing', { disks: [disk('sdb')] }, /does not list the wiped disk serial serial-sda/],
     ['leftover partitions are not probed yet', { leftovers: undefined }, /have not been probed/],
   ])('waits while %s', async (_what, now, reason) => {
-    expect(await step({ ...wiped, ...now }).check(told)).toMatchObject({
+    expect(await step({ ...wiped, ...now }).check(history)).toMatchObject({
       kind: 'blocked',
       reason: expect.stringMatching(reason) as string,
     });
@@ -103,7 +103,7 @@ describe('resetMachine', () => {
 
   it('checks only the wiped disk, or all disks if it was not recorded', async () => {
     const onOther = { ...wiped, leftovers: [leftover('sdb', 'EPHEMERAL')] };
-    expect(await step(onOther).check(told)).toEqual({ kind: 'done' });
+    expect(await step(onOther).check(history)).toEqual({ kind: 'done' });
     expect(await step(onOther).check(never)).toMatchObject({ kind: 'blocked' });
     const users = { ...wiped, leftovers: [leftover('sdb', 'u-data', 'user data')] };
     expect(await step(users).check(never)).toEqual({ kind: 'done' });
@@ -208,13 +208,16 @@ describe('leaveEtcd', () => {
     const running = leaving(joined, { kind: 'member', id: 4n });
     expect(await running.check(remembers, signal)).toMatchObject({ kind: 'todo', memory: { member: '4' } });
     // It has no name in etcd yet, is identified by its address, and is unreachable.
-    const silent = { ...joined, members: joined.members.map((member) => ({ ...member, isTold: member.id !== 4n })) };
-    expect(await leaving(silent, isUnclear).check(remembers, signal)).toMatchObject({ memory: { member: '4' } });
+    const unreachable = {
+      ...joined,
+      members: joined.members.map((member) => ({ ...member, isTold: member.id !== 4n })),
+    };
+    expect(await leaving(unreachable, isUnclear).check(remembers, signal)).toMatchObject({ memory: { member: '4' } });
   });
 
   it('also queries a machine that the rack file lists as a worker', async () => {
-    const silent = members();
-    expect(await leaving(silent, isNone, 'worker').check(never, signal)).toEqual({ kind: 'done' });
+    const unreachable = members();
+    expect(await leaving(unreachable, isNone, 'worker').check(never, signal)).toEqual({ kind: 'done' });
     expect(await leaving(members('up', 'up', 'up'), isMember3, 'worker').check(never, signal)).toMatchObject({
       kind: 'todo',
     });

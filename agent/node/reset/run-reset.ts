@@ -75,8 +75,8 @@ export async function proposeReset(
   const { memory, journal, watch } = rack;
   const { rackFile, machine: name, approval, offlineBecause, stop } = options;
   const entry = entryOf(options);
-  const isUnderWay = (machine: string) => machine === name;
-  const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
+  const isInProgress = (machine: string) => machine === name;
+  const discovery = discoveryPlan({ ...rackFile, ...watch, isInProgress, timeout: options.discoveryTimeout });
   const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
   if (early !== undefined) return { early };
 

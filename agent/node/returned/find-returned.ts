@@ -30,7 +30,7 @@ export async function findReturned(rack: OpenRack, nodes: readonly NodeFacts[]):
  */
 export function notAMemberGates({ options, memory, cluster }: OpenRack, { name, isReplaced }: RemovedMachine): Gate[] {
   const kept = options.rackFile.spec.machines.filter(
-    (one) => one.role === 'controlplane' && memory.installOf(one.name).isBegun,
+    (one) => one.role === 'controlplane' && memory.installOf(one.name).wasStarted,
   );
   return isReplaced ? [] : [notEtcdMemberGate(name, (signal) => queryEtcdCluster(kept, cluster.talos, signal))];
 }

@@ -36,8 +36,8 @@ export async function proposeWipe(
   const { memory, watch } = rack;
   const { rackFile, machine: name, approval, stop } = options;
   const entry = ensureMachine(rackFile.spec, name);
-  const isUnderWay = () => true;
-  const discovery = discoveryPlan({ ...rackFile, ...watch, isUnderWay, timeout: options.discoveryTimeout });
+  const isInProgress = () => true;
+  const discovery = discoveryPlan({ ...rackFile, ...watch, isInProgress, timeout: options.discoveryTimeout });
   const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
   if (early !== undefined) return { early };
 

@@ -32,12 +32,12 @@ const ids = (steps: Plan): readonly string[] => steps.map(({ id }) => id);
 
 /** Steps that quiesce the cluster before the first machine is powered off. */
 function quiescePlan(names: readonly string[], kube: UseKube, first: Plan): Plan {
-  const whole = waitForReplicas('volumes-whole', { kube, after: ids(first) });
-  const cordons = names.map((name) => cordonNode(name, kube, [whole.id]));
+  const waitForSync = waitForReplicas('volumes-whole', { kube, after: ids(first) });
+  const cordons = names.map((name) => cordonNode(name, kube, [waitForSync.id]));
   const released = releaseVolumes(names, { kube, after: ids(cordons) });
   return [
     ...first,
-    whole,
+    waitForSync,
     ...cordons,
     released,
     waitForReplicas('volumes-still-whole', { kube, after: [released.id] }),

@@ -59,21 +59,21 @@ export function rebootPlan(
   const { spec } = options.rackFile;
   const { name } = entry;
   const { controlPlanes, backup } = memberDeps(rack);
-  const askEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
+  const queryEtcd = (signal: AbortSignal) => cluster.etcdCluster(controlPlanes, signal);
   const find = machineFinder({ spec, ...watch });
-  const deps = { spec, cluster, claim, askEtcd, find, journal, clock: rack.ports.clock };
+  const deps = { spec, cluster, claim, queryEtcd, find, journal, clock: rack.ports.clock };
   const queryRemainingMembers = async (signal: AbortSignal) =>
     (await isMemberLeaderless(cluster, entry, signal))
       ? queryEtcdClusterWithout(name, controlPlanes, cluster.talos, signal)
-      : askEtcd(signal);
+      : queryEtcd(signal);
   const gates = [
     ...shutdownGates(
       entry,
-      { ...deps, askEtcd: queryRemainingMembers },
+      { ...deps, queryEtcd: queryRemainingMembers },
       { offlineBecause: policy.offlineBecause, outageBecause: policy.outageBecause },
     ),
     ...moreGates,
-    ...(wipesEtcdData ? [notEtcdMemberGate(name, askEtcd)] : []),
+    ...(wipesEtcdData ? [notEtcdMemberGate(name, queryEtcd)] : []),
   ];
   const reboot = rebootMachine({ entry, find, talos: cluster.talos, gates, wipesEtcdData });
   const isControlPlane = entry.role === 'controlplane';
@@ -81,7 +81,7 @@ export function rebootPlan(
     claim.step,
     ...(isControlPlane ? [backupStep({ ...backup, after: [] })] : []),
     ...takeNodeDown(entry, deps, { after: [], steps: [reboot] }),
-    ...(isControlPlane ? [waitForVotingMember(name, { after: [], ask: askEtcd })] : []),
+    ...(isControlPlane ? [waitForVotingMember(name, { after: [], ask: queryEtcd })] : []),
     waitHealthy(entry, deps, { after: [] }),
     { ...uncordonNode(name, cluster.kube, []), id: rebootedStepId(name) },
     ...checkVolumesAfterReboot(name, { spec, kube: cluster.kube }, []),

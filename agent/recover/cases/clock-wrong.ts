@@ -33,8 +33,8 @@ export const clockWrong = (role: MachineFacts['role']): RecoveryCase =>
     says: 'has not synchronized its clock, and will not start etcd or the kubelet until it has',
     async recover(rack, { machine = '' }, { approval }) {
       const entry = ensureMachine(rack.options.rackFile.spec, machine);
-      const wish = { machines: [entry], approval, done: `${machine} has synchronized its clock` };
-      return runProposal(rack, await proposeSteps(rack, [setClock(rack, entry)], wish));
+      const options = { machines: [entry], approval, done: `${machine} has synchronized its clock` };
+      return runProposal(rack, await proposeSteps(rack, [setClock(rack, entry)], options));
     },
   });
 
@@ -53,8 +53,8 @@ function setClock(rack: OpenRack, entry: MachineSpec): Step {
         if (unmetTimeCondition(await readStage(client, { signal })) === undefined) return done;
         const running = await readConfig(client, { signal });
         if (running === undefined) return blocked('machine config is not available yet');
-        const asked = timeServers.length === 0 ? [undefined] : timeServers;
-        await queryAny<string | undefined, unknown>(asked, (server) => client.time(server, { signal })).catch(
+        const servers = timeServers.length === 0 ? [undefined] : timeServers;
+        await queryAny<string | undefined, unknown>(servers, (server) => client.time(server, { signal })).catch(
           (thrown: unknown) => {
             throw manualRecovery({
               says: `${name} cannot reach any NTP server: ${faultFrom(thrown).message}`,

@@ -6,7 +6,7 @@ import type { RecoveryCase, RecoveryFacts, RecoveryFinding } from '../recovery-c
 export const manualRecovery = defineFault<{ says: string; remedy: string }>('agent/recovered-by-hand', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ says }) => says,
+  title: ({ says: message }) => message,
   state: () => 'Nothing was changed: this cannot be repaired automatically.',
   remedy: ({ remedy }) => remedy,
 });
@@ -23,14 +23,14 @@ export const rackUnreachable: RecoveryCase = {
   kind: 'rack-silent',
   find({ machines, kubernetes }) {
     if (!isRackUnreachable(machines)) return undefined;
-    const says = describeUnreachableRack({ machines, kubernetes });
+    const message = describeUnreachableRack({ machines, kubernetes });
     const evidence = machines.map(
       ({ name, address, talos }) => `${name}: ${address}: ${isNoResponse(talos) ? talos.silence : ''}`,
     );
-    return { says, evidence: evidence.slice(0, 5) };
+    return { says: message, evidence: evidence.slice(0, 5) };
   },
-  async recover(_rack, { says }, _policy, facts) {
-    throw manualRecovery({ says, remedy: unreachableRackRemedy(facts) });
+  async recover(_rack, { says: message }, _policy, facts) {
+    throw manualRecovery({ says: message, remedy: unreachableRackRemedy(facts) });
   },
 };
 

@@ -36,8 +36,8 @@ it.each([
   ['an unknown host responds at it', stranger, neighbour, `${stranger} responds at the VIP`],
   ['this computer has it', ours, vip, 'This computer has'],
   ['no config has it', ours, neighbour, 'the VIP is assigned to no control plane'],
-])('reboots nothing for a lost VIP when %s', async (_when, holder, address, says) => {
+])('reboots nothing for a lost VIP when %s', async (_when, holder, address, message) => {
   await expect(
     vipLost.recover(rackWhere(holder, address), { says: '', evidence: [] }, {} as never, healthyCluster),
-  ).rejects.toThrow(says);
+  ).rejects.toThrow(message);
 });

@@ -26,13 +26,13 @@ const evidenceOf = ({ holders, servedDirectlyBy, timedOut = [] }: VipFacts) => [
   ...timedOut.map((name) => `${name} timed out`),
 ];
 
-const caseOf = (kind: string, says: string, isSo: (vip: VipFacts) => boolean): RecoveryCase => ({
+const caseOf = (kind: string, message: string, isSo: (vip: VipFacts) => boolean): RecoveryCase => ({
   kind,
   find({ vip, kubernetes }) {
     if (vip === undefined || !isSo(vip)) return undefined;
     // Kubernetes has just responded at the VIP, so a later timeout there shows only that it is slow.
     const isUnproven = isSo === isLost && vip.isVipTimedOut === true && !isNoResponse(kubernetes);
-    return { says, evidence: evidenceOf(vip), isUnproven };
+    return { says: message, evidence: evidenceOf(vip), isUnproven };
   },
   recover: (rack, _finding, policy) => moveVip(rack, policy),
 });

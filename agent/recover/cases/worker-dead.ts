@@ -42,8 +42,8 @@ export const machineBack: RecoveryCase = {
         machines.some((one) => one.name === name && !isNoResponse(one.talos)),
     );
     if (node === undefined) return undefined;
-    const says = `${node.name} is back, but gets no pods because it is tainted out-of-service`;
-    return { machine: node.name, says, evidence: [`Kubernetes: ${node.name} is Ready and out of service`] };
+    const message = `${node.name} is back, but gets no pods because it is tainted out-of-service`;
+    return { machine: node.name, says: message, evidence: [`Kubernetes: ${node.name} is Ready and out of service`] };
   },
   recover: async (rack, { machine = '' }, policy) =>
     runProposal(rack, await proposeInService(rack, ensureMachine(rack.options.rackFile.spec, machine), policy)),

@@ -31,8 +31,9 @@ export async function inspectPowerStates(
     .map(({ name }) => ensureMachine(rack.options.rackFile.spec, name))
     .filter((entry) => !isRemoved(rack, entry.name) && identifiesInstalledMachine(rack, entry));
   const states = new Map<string, RecoveryPowerState>();
-  const said = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(stateAfterFailure)));
-  for (const [at, { name }] of away.entries()) if (said[at] !== undefined) states.set(name, said[at]);
+  const reportedStates = await Promise.all(away.map((entry) => stateOf(rack, entry).catch(stateAfterFailure)));
+  for (const [at, { name }] of away.entries())
+    if (reportedStates[at] !== undefined) states.set(name, reportedStates[at]);
   return states;
 }
 

@@ -23,20 +23,20 @@ export const withoutNode = (reading: StorageReading, name: string): StorageReadi
  */
 export function findReplicaShortages(
   reading: StorageReading,
-  wished: ReadonlyMap<string, DesiredReplicas>,
+  desired: ReadonlyMap<string, DesiredReplicas>,
   name: string,
 ): readonly ReplicaShortage[] {
   const lacking = [...Map.groupBy(reading.replicas, ({ resource }) => resource)].flatMap(([resource, replicas]) => {
     const copies = replicas.filter(({ isDiskless }) => !isDiskless);
     const others = copies.filter(({ node }) => node !== name);
     const current = others.filter(({ volumes }) => volumes.every(({ diskState }) => diskState === 'UpToDate'));
-    const count = wished.get(resource)?.count ?? 0;
+    const count = desired.get(resource)?.count ?? 0;
     if (others.length === copies.length || current.length >= count) return [];
     const reasons = others.length >= count ? [] : nodeLostBlockers({ ...reading, replicas }, name);
     return [{ resource, replicas, reasons }];
   });
   const replicas = lacking.flatMap((one) => (one.reasons.length === 0 ? one.replicas : []));
-  const { orders, short } = planReplicas(withoutNode({ ...reading, replicas }, name), wished);
+  const { orders, short } = planReplicas(withoutNode({ ...reading, replicas }, name), desired);
   return lacking.map(({ resource, reasons }) => ({
     resource,
     orders: orders.filter((one) => one.resource === resource),

@@ -15,8 +15,8 @@ import { findReplicaShortages, type ReplicaShortage, withoutNode } from './repli
 /** Reads which volumes lack replicas without this machine. Fault `agent/no-linstor`. */
 export async function readShortages(rack: OpenRack, name: string): Promise<readonly ReplicaShortage[]> {
   const { stop } = rack.options;
-  const wished = await rack.cluster.kube((client) => readDesiredReplicas(client, stop));
-  return findReplicaShortages(await repairDeps(rack).read(stop), wished, name);
+  const desired = await rack.cluster.kube((client) => readDesiredReplicas(client, stop));
+  return findReplicaShortages(await repairDeps(rack).read(stop), desired, name);
 }
 
 /**

@@ -28,27 +28,27 @@ export async function classifyControlPlanes(rack: OpenRack, rebootTimeout: Milli
   const { clock } = rack.ports;
   const { rackFile, stop, pause, emit } = options;
   const find = machineFinder({ ...rackFile, ...watch });
-  const look = (entry: MachineSpec) =>
+  const inspect = (entry: MachineSpec) =>
     find(entry, stop).then(
       ({ mode, stage }) => (stage === 'resetting' || stage === 'rebooting' ? 'silent' : mode),
       () => 'silent' as const,
     );
   const until = clock.monotonic() + scaleTimeout(rebootTimeout);
   const modeOf = async (entry: MachineSpec) => {
-    let mode = await look(entry);
+    let mode = await inspect(entry);
     if (mode !== 'silent' || !journal.pastOf(wipeEtcdStepId(entry.name)).uncertain) return mode;
     emit({ type: 'plan.doubted', reason: `Waiting for ${entry.name}, which was asked to reboot (--wait).` });
     while (mode === 'silent' && clock.monotonic() < until && !pause.aborted) {
       await clock.sleep(seconds(2), pause);
-      mode = await look(entry);
+      mode = await inspect(entry);
     }
     return mode;
   };
   const controlPlanes = rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
   const modes = await Promise.all(controlPlanes.map(modeOf));
   const those = (mode: (typeof modes)[number]) => controlPlanes.filter((_, at) => modes[at] === mode);
-  const isBegun = ({ name }: MachineSpec) => name === memory.restore.begunOn();
-  const living = those('configured').toSorted((one, other) => Number(isBegun(other)) - Number(isBegun(one)));
+  const wasStarted = ({ name }: MachineSpec) => name === memory.restore.startedOn();
+  const living = those('configured').toSorted((one, other) => Number(wasStarted(other)) - Number(wasStarted(one)));
   const blank = those('maintenance');
   const replaced = blank.filter((one) => memory.installOf(one.name).isConfirmed && isOtherMachine(slotOf(rack, one)));
   return { living, blank, dead: [...those('silent'), ...replaced] };

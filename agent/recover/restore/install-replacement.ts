@@ -48,9 +48,9 @@ export async function installReplacement(
   await findRestoreSource(rack, []);
   if (memory.installOf(name).isConfirmed) {
     const { silence, removed } = removeDeadDeps(rack, entry, { isKubeReachable: false });
-    const silent = confirmUnreachable({ ...silence, name });
+    const confirmUnreachableStep = confirmUnreachable({ ...silence, name });
     const plan = isOther(entry)
-      ? [silent, quarantineMachine(name, { ...removed, after: [silent.id] })]
+      ? [confirmUnreachableStep, quarantineMachine(name, { ...removed, after: [confirmUnreachableStep.id] })]
       : [forgetInstall(name, memory, [])];
     if (isOther(entry))
       options.emit({ type: 'plan.doubted', reason: `Continue only if the old ${name} is permanently powered off.` });

@@ -83,10 +83,10 @@ export async function proposeRestOfRestore(
     dead.filter(({ name }) => isRemoved(rack, name)),
   );
   const workers = await findRunningWorkers(rack);
-  const whole = restorePlan(
+  const fullPlan = restorePlan(
     restoreDeps(rack, { living, dead: fenced, workers: workers.running, backup: backup?.path ?? '', identities }),
   );
-  const rest = whole.slice(whole.findIndex(({ id }) => id === restoreStepId) + (isBootstrapRequested ? 0 : 1));
+  const rest = fullPlan.slice(fullPlan.findIndex(({ id }) => id === restoreStepId) + (isBootstrapRequested ? 0 : 1));
   const plan = rest.map((step) => ({ ...step, after: step.after.filter((id) => rest.some((one) => one.id === id)) }));
   const done = `etcd is restored, and the controllers are running again${staleWorkersNote(workers)}`;
   return { ...(await proposeSteps(rack, plan, { machines: living, approval, done })), next: 'rackwright recover' };

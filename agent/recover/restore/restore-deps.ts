@@ -75,7 +75,7 @@ export function restoreDeps(
       wipe: (entry, seen, signal) => talos(entry, (client) => wipeEtcd(client, seen, signal)),
     },
     restore: {
-      askEtcd: (entry, signal) => talos(entry, (client) => readEtcdState(client, signal)),
+      queryEtcd: (entry, signal) => talos(entry, (client) => readEtcdState(client, signal)),
       begin: (entry, signal) =>
         talos(entry, async (client) => {
           const snapshot = openBackup(backup, identities, ports.files);

@@ -8,10 +8,11 @@ import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
 const restoreStartedElsewhere = defineFault<{ told: string; name: string }>('agent/restore-begun-elsewhere', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ told }) => `The etcd restore was started on ${told}, which is now unreachable`,
-  state: ({ told, name }) => `No restore was started on ${name}: if ${told} came back, there would be two clusters.`,
-  remedy: ({ told }) =>
-    `Bring ${told} back and run the same command again; or power it off permanently and add --retry ${restoreStepId}.`,
+  title: ({ told: recordedMachine }) => `The etcd restore was started on ${recordedMachine}, which is now unreachable`,
+  state: ({ told: recordedMachine, name }) =>
+    `No restore was started on ${name}: if ${recordedMachine} came back, there would be two clusters.`,
+  remedy: ({ told: recordedMachine }) =>
+    `Bring ${recordedMachine} back and run the same command again; or power it off permanently and add --retry ${restoreStepId}.`,
   retry: () => restoreStepId,
 });
 
@@ -19,7 +20,7 @@ export interface RestoreEtcd {
   /** The one machine on which etcd is bootstrapped. The others join it. */
   readonly entry: MachineSpec;
   readonly after: readonly string[];
-  readonly askEtcd: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdView>;
+  readonly queryEtcd: (entry: MachineSpec, signal: AbortSignal) => Promise<EtcdView>;
   /** Uploads the snapshot and requests a bootstrap from it. */
   readonly begin: (entry: MachineSpec, signal: AbortSignal) => Promise<void>;
 }
@@ -28,7 +29,7 @@ export interface RestoreEtcd {
  * Step that bootstraps a single-member etcd from a backup. Only one machine is ever bootstrapped, and Talos refuses if
  * it has data, so repeating the request to the same machine is safe.
  */
-export function restoreEtcd({ entry, after, askEtcd, begin }: RestoreEtcd): Step {
+export function restoreEtcd({ entry, after, queryEtcd, begin }: RestoreEtcd): Step {
   const { name } = entry;
   return defineStep<MachineSpec>({
     id: restoreStepId,
@@ -38,9 +39,10 @@ export function restoreEtcd({ entry, after, askEtcd, begin }: RestoreEtcd): Step
     timeout: minutes(30),
     once: true,
     async check(past, signal) {
-      const told = past.memory?.['machine'];
-      if (past.uncertain && told !== undefined && told !== name) throw restoreStartedElsewhere({ told, name });
-      const view = await askEtcd(entry, signal);
+      const recordedMachine = past.memory?.['machine'];
+      if (past.uncertain && recordedMachine !== undefined && recordedMachine !== name)
+        throw restoreStartedElsewhere({ told: recordedMachine, name });
+      const view = await queryEtcd(entry, signal);
       if (view.kind === 'member') return done;
       if (view.kind === 'unclear') return blocked(view.reason);
       if (view.isTold === true) return blocked(`is starting${view.says === undefined ? '' : `: ${view.says}`}`);

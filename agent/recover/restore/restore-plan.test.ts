@@ -33,7 +33,7 @@ describe('restorePlan', () => {
       compared: [],
       workerRestarts: [],
       empty: { find: fail, dataOf: fail, wipe: fail },
-      restore: { askEtcd: fail, begin: fail },
+      restore: { queryEtcd: fail, begin: fail },
       etcdCluster: fail,
       kube: fail,
     });
@@ -75,10 +75,11 @@ describe('wipeEtcdStep', () => {
 
 describe('restoreEtcd', () => {
   it("does not bootstrap a second machine while the first one's outcome is unknown", async () => {
-    const step = restoreEtcd({ entry: cp1, after: [], askEtcd: async () => ({ kind: 'waiting' }), begin: fail });
-    const told = (machine: string) => step.check({ uncertain: true, confirmed: false, memory: { machine } }, signal);
-    await expect(told('cp-3')).rejects.toMatchObject({ code: 'agent/restore-begun-elsewhere', exitCode: 3 });
-    expect(await told('cp-1')).toMatchObject({ kind: 'todo', untouched: true });
+    const step = restoreEtcd({ entry: cp1, after: [], queryEtcd: async () => ({ kind: 'waiting' }), begin: fail });
+    const checkWith = (machine: string) =>
+      step.check({ uncertain: true, confirmed: false, memory: { machine } }, signal);
+    await expect(checkWith('cp-3')).rejects.toMatchObject({ code: 'agent/restore-begun-elsewhere', exitCode: 3 });
+    expect(await checkWith('cp-1')).toMatchObject({ kind: 'todo', untouched: true });
   });
 });
 

@@ -23,7 +23,7 @@ export interface RestoreDeps {
   /** Evaluated right before each wipe and before the bootstrap. */
   readonly gates: readonly Gate[];
   readonly empty: Pick<WipeEtcdStepOptions, 'find' | 'dataOf' | 'wipe'>;
-  readonly restore: Pick<RestoreEtcd, 'askEtcd' | 'begin'>;
+  readonly restore: Pick<RestoreEtcd, 'queryEtcd' | 'begin'>;
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
   /** One step per running worker, which clears its API caches. */
@@ -49,9 +49,9 @@ export function restorePlan({
   compared,
 }: RestoreDeps): Plan {
   const [first, ...others] = living;
-  const silent = dead.map(({ silence }) => confirmUnreachable(silence));
-  const off = dead.flatMap(({ fence }) => fence?.step(silent.map(({ id }) => id)) ?? []);
-  const away = [...silent, ...off].map(({ id }) => id);
+  const confirmSteps = dead.map(({ silence }) => confirmUnreachable(silence));
+  const off = dead.flatMap(({ fence }) => fence?.step(confirmSteps.map(({ id }) => id)) ?? []);
+  const away = [...confirmSteps, ...off].map(({ id }) => id);
   const noted = dead.map(({ silence, removed }) => quarantineMachine(silence.name, { ...removed, after: away }));
   const stillOff = dead.flatMap(({ fence }) => fence?.gate ?? []);
   const fenced = noted.map(({ id }) => id);
@@ -75,5 +75,17 @@ export function restorePlan({
   }));
   const lastRestart = restarted.slice(-1).map(({ id }) => id);
   const released = { ...resumeControllers(kube, [held.id, api.id, ...lastRestart]), gates: compared };
-  return [...silent, ...off, ...noted, ...wiped, last, bootstrapped, held, ...joined, api, ...restarted, released];
+  return [
+    ...confirmSteps,
+    ...off,
+    ...noted,
+    ...wiped,
+    last,
+    bootstrapped,
+    held,
+    ...joined,
+    api,
+    ...restarted,
+    released,
+  ];
 }

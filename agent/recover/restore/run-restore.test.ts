@@ -62,7 +62,7 @@ async function withLostQuorum() {
         {
           ...open,
           cluster,
-          glance: { during: (read: () => unknown) => read() },
+          readCache: { during: (read: () => unknown) => read() },
           ports: { ...open.ports, ...ports },
           options: { ...open.options, stateDirectory, identityPath, gateOverrides, readOnly },
         } as unknown as OpenRack,

@@ -50,8 +50,8 @@ export async function checkDrift(
     const client = pool.connect({ address, keys });
     return use(client).finally(() => client.close());
   };
-  const look = readTalos(secrets, { pool, known: facts });
-  const find = machineFinder({ spec, rack: () => rack, look });
+  const read = readTalos(secrets, { pool, known: facts });
+  const find = machineFinder({ spec, rack: () => rack, look: read });
   const memory = rackMemory(journal);
   try {
     const compared = await queryEach(
@@ -64,7 +64,7 @@ export async function checkDrift(
     );
     return await withManifestDrift(compared, { spec, bundle, withClient }, ports);
   } finally {
-    look.close();
+    read.close();
     pool.close();
   }
 }
@@ -78,7 +78,7 @@ async function readOne(
   { memory, find, withClient }: { memory: RackMemory; find: FindMachine; withClient: WithClient },
   clock: Pick<Clock, 'sleep'>,
 ): Promise<Answer> {
-  if (memory.hasCluster() && !memory.installOf(entry.name).isBegun) return 'not installed';
+  if (memory.hasCluster() && !memory.installOf(entry.name).wasStarted) return 'not installed';
   return withTimeout(readTimeout, clock, async (signal) => {
     const observation = await find(entry, signal);
     if (observation.mode === 'maintenance') return 'not installed';
@@ -110,14 +110,14 @@ async function compareOne(
   }
   if (answer === undefined) return unknown('its machine config is not available yet');
   if ('code' in answer) return unknown(answer.message);
-  const asked = await withTimeout(readTimeout, clock, async (signal) => {
+  const pending = await withTimeout(readTimeout, clock, async (signal) => {
     const { differences, config } = compareMachine(entry, answer, {
       ...{ spec, random, secrets: bundle, sent: memory.sentConfig(name) },
     });
-    const ask = (client: TalosClient) => dryRunConfig(config, differences, client, { signal });
-    return withClient(answer.observation.address, ask);
+    const dryRun = (client: TalosClient) => dryRunConfig(config, differences, client, { signal });
+    return withClient(answer.observation.address, dryRun);
   });
-  return 'code' in asked ? unknown(asked.message) : { name, takes: requiredAction(asked), differences: asked };
+  return 'code' in pending ? unknown(pending.message) : { name, takes: requiredAction(pending), differences: pending };
 }
 
 /** Adds the drift of the bootstrap manifests to the first control plane that has no other drift. */

@@ -34,8 +34,8 @@ describe('compareManifest', () => {
   });
   afterAll(() => close());
 
-  const verdict = async (wished: KubeObject) =>
-    compareManifest(wished, await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'), client);
+  const verdict = async (desired: KubeObject) =>
+    compareManifest(desired, await client.get('apps/v1', 'Deployment', 'dns', 'kube-system'), client);
 
   it('creates an object that is missing', async () => {
     const missing = { ...dns('dns:1'), metadata: { name: 'deleted', namespace: 'kube-system' } };

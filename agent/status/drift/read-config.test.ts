@@ -5,18 +5,18 @@ import { dryRunConfig } from './read-config.ts';
 
 const { signal } = new AbortController();
 const apply: Difference = { part: 'config', what: 'machine.files', takes: 'apply' };
-const talos = (says?: string, asked: unknown[] = []) => ({
+const talos = (message?: string, requests: unknown[] = []) => ({
   async applyConfiguration({ mode, dryRun }: { mode: string; dryRun?: boolean }) {
-    asked.push({ mode, dryRun });
-    if (says !== undefined) throw talosRefused({ at: '10.0.0.11', call: 'ApplyConfiguration', reason: says });
+    requests.push({ mode, dryRun });
+    if (message !== undefined) throw talosRefused({ at: '10.0.0.11', call: 'ApplyConfiguration', reason: message });
     return { mode: 'TRY' as const, details: '', warnings: [] };
   },
 });
 
 it('dry-runs in try mode, the only mode that leaves a pending try-mode config alone', async () => {
-  const asked: unknown[] = [];
-  expect(await dryRunConfig('', [apply], talos(undefined, asked), { signal })).toEqual([apply]);
-  expect(asked).toEqual([{ mode: 'TRY', dryRun: true }]);
+  const requests: unknown[] = [];
+  expect(await dryRunConfig('', [apply], talos(undefined, requests), { signal })).toEqual([apply]);
+  expect(requests).toEqual([{ mode: 'TRY', dryRun: true }]);
 });
 
 it('trusts Talos when it reports that a change needs a reboot', async () => {
@@ -25,8 +25,11 @@ it('trusts Talos when it reports that a change needs a reboot', async () => {
 });
 
 it('fails if Talos would reject the config, unless an upgrade comes first', async () => {
-  const stranger = talos('not registered');
-  await expect(dryRunConfig('', [apply], stranger, { signal })).rejects.toThrow('not registered');
+  const unregistered = talos('not registered');
+  await expect(dryRunConfig('', [apply], unregistered, { signal })).rejects.toThrow('not registered');
   const upgrade: Difference = { part: 'talos', what: 'Talos', takes: 'upgrade' };
-  expect(await dryRunConfig('', [upgrade, apply], stranger, { signal })).toMatchObject([upgrade, { takes: 'upgrade' }]);
+  expect(await dryRunConfig('', [upgrade, apply], unregistered, { signal })).toMatchObject([
+    upgrade,
+    { takes: 'upgrade' },
+  ]);
 });

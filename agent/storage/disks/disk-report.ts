@@ -22,7 +22,7 @@ export async function readDiskReport(
   agent: Pick<NodeAgentClient, 'examine'>,
 ): Promise<readonly DiskLine[]> {
   const lines = await Promise.all(machines.map(({ name }) => linesOf(name, agent)));
-  const isHealthy = ({ troubles }: DiskLine) => Number(troubles.length === 0);
+  const isHealthy = ({ troubles: problems }: DiskLine) => Number(problems.length === 0);
   return lines.flat().toSorted((one, other) => isHealthy(one) - isHealthy(other));
 }
 
@@ -30,7 +30,7 @@ async function linesOf(machine: string, agent: Pick<NodeAgentClient, 'examine'>)
   try {
     const { system, disks, groups, memory } = await agent.examine(machine);
     const { corrected = 0, uncorrected = 0 } = memory ?? {};
-    const troubles = [
+    const problems = [
       ...(uncorrected > 0 ? [`has ${plural(uncorrected, 'uncorrected error')} since boot`] : []),
       ...(corrected > 0 ? [`has ${plural(corrected, 'corrected error')} since boot`] : []),
     ];
@@ -38,7 +38,7 @@ async function linesOf(machine: string, agent: Pick<NodeAgentClient, 'examine'>)
       ...disks.map(({ path, ...disk }) => ({ machine, what: path, ...disk })),
       ...(system?.model === undefined ? [] : [{ machine, what: 'system', ...system, troubles: [] }]),
       ...groups.map((group) => ({ machine, ...group })),
-      ...(troubles.length === 0 ? [] : [{ machine, what: 'memory', troubles }]),
+      ...(problems.length === 0 ? [] : [{ machine, what: 'memory', troubles: problems }]),
     ];
   } catch (thrown) {
     const fault = faultFrom(thrown);

@@ -21,7 +21,7 @@ function machine(pools: readonly string[] = []) {
     signatures: [{ partition: 0, name: 'lvm2-pv' }],
   });
   const world = nodePrograms([disk]);
-  const look = async (): Promise<MachineDiskObservation> => ({
+  const inspect = async (): Promise<MachineDiskObservation> => ({
     talos: {
       ...{ ...inMaintenance, mode: 'configured', address: '', links: [], systemDisk: 'nvme0n1' },
       addresses: [{ link: 'eth0', cidr: '10.0.0.1/24' }],
@@ -34,34 +34,34 @@ function machine(pools: readonly string[] = []) {
     },
   });
   const agent = {
-    look: (_node: string, ...asked: [Parameters<typeof inspectNodeDisks>[1], unknown?]) =>
-      inspectNodeDisks(world, asked[0]),
-    empty: (_node: string, ...asked: [Parameters<typeof inspectNodeDisks>[1], readonly string[], unknown?]) =>
-      wipeNodeDisks(world, asked[0], asked[1]),
+    look: (_node: string, ...args: [Parameters<typeof inspectNodeDisks>[1], unknown?]) =>
+      inspectNodeDisks(world, args[0]),
+    empty: (_node: string, ...args: [Parameters<typeof inspectNodeDisks>[1], readonly string[], unknown?]) =>
+      wipeNodeDisks(world, args[0], args[1]),
   };
   const held = async () => {
-    const found = await readDiskContents(entry, await look(), agent, signal);
+    const found = await readDiskContents(entry, await inspect(), agent, signal);
     return found.kind === 'known' ? found.disks : [];
   };
-  return { disk, look, agent, held };
+  return { disk, look: inspect, agent, held };
 }
 
 describe('wipeDisks', () => {
   it('removes the volume group, wipes the disk and is done once the agent finds it empty', async () => {
-    const { disk, look, agent, held } = machine();
+    const { disk, look: inspect, agent, held } = machine();
     const approved = await held();
     expect(approved).toMatchObject([
       { id: 'serial OLD', held: { holds: expect.arrayContaining(['volume group old with data']) as unknown } },
     ]);
-    const step = wipeDisks({ entry, approved, look, agent });
+    const step = wipeDisks({ entry, approved, look: inspect, agent });
     await applyStep(step);
     expect([disk.signatures, disk.isActive]).toEqual([[], false]);
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });
 
   it('does not wipe contents that appeared after approval', async () => {
-    const { disk, look, agent, held } = machine();
-    const step = wipeDisks({ entry, approved: await held(), look, agent });
+    const { disk, look: inspect, agent, held } = machine();
+    const step = wipeDisks({ entry, approved: await held(), look: inspect, agent });
     const more: Signature = { partition: 0, name: 'ext4' };
     disk.signatures = [...disk.signatures, more];
     await expect(step.check(past, signal)).rejects.toMatchObject({ code: 'agent/disks-hold-more' });

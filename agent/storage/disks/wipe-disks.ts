@@ -17,7 +17,7 @@ export interface WipeDisksOptions {
 }
 
 /** Wipes the data disks of a machine, after removing leftover volume groups and arrays. */
-export const wipeDisks = ({ entry, approved, look, agent }: WipeDisksOptions): Step =>
+export const wipeDisks = ({ entry, approved, look: inspect, agent }: WipeDisksOptions): Step =>
   defineStep<readonly NonEmptyDataDisk[]>({
     id: `wipe-disks/${entry.name}`,
     title: `Wipe the data disks of ${entry.name}`,
@@ -27,7 +27,7 @@ export const wipeDisks = ({ entry, approved, look, agent }: WipeDisksOptions): S
     turn: { of: 'wipe-disks', limit: 10 },
     async check(_past, signal) {
       const { name } = entry;
-      const now = await readDiskContents(entry, await look(entry, signal), agent, signal);
+      const now = await readDiskContents(entry, await inspect(entry, signal), agent, signal);
       if (now.kind === 'unclear') return blocked(now.reason);
       if (now.kind === 'pooled')
         throw disksInUse({ name, reasons: [`they may belong to pool ${now.pools.join(', ')}`] });
@@ -45,7 +45,7 @@ export const wipeDisks = ({ entry, approved, look, agent }: WipeDisksOptions): S
         memory: { disks: now.disks.map(({ id, held }) => `${id}: ${held.holds.join(', ')}`).join('; ') },
       });
     },
-    gates: [noPoolGate(entry, look)],
+    gates: [noPoolGate(entry, inspect)],
     async apply(disks, signal) {
       const names = disks.map(({ id }) => diskNameOf(id));
       const { obstacles } = await agent.empty(entry.name, names, marksOf(approved), signal);
@@ -56,13 +56,13 @@ export const wipeDisks = ({ entry, approved, look, agent }: WipeDisksOptions): S
 const marksOf = (disks: readonly NonEmptyDataDisk[]) => disks.flatMap(({ held }) => held.marks);
 
 /** Guards against wiping a LINSTOR pool: without volumes it looks like an unused leftover volume group. */
-const noPoolGate = (entry: MachineSpec, look: WipeDisksOptions['look']): Gate<readonly NonEmptyDataDisk[]> => ({
+const noPoolGate = (entry: MachineSpec, inspect: WipeDisksOptions['look']): Gate<readonly NonEmptyDataDisk[]> => ({
   id: 'no-pool',
   title: 'LINSTOR has no pool on these disks',
   isFinal: true,
   async check(found, signal) {
     const groups = found.flatMap(({ held }) => held.groups);
-    const { linstor } = await look(entry, signal);
+    const { linstor } = await inspect(entry, signal);
     return linstor?.pools.some(
       ({ node, group }) => node === entry.name && (group === undefined || groups.includes(group)),
     )

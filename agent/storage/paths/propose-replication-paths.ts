@@ -48,13 +48,15 @@ export async function proposeReplicationPaths(
     });
   };
   const addresses = new Map(await Promise.all(machines.map(addressOf)));
-  const { orders, kept } = await kube((client) => readMissingPaths(client, addresses, options.stop));
-  if (kept.length > 0)
+  const { orders: requests, kept: retained } = await kube((client) =>
+    readMissingPaths(client, addresses, options.stop),
+  );
+  if (retained.length > 0)
     options.emit({
       type: 'plan.doubted',
-      reason: `These nodes already share volumes and are not moved to ${subnet}: ${kept.join('; ')}.`,
+      reason: `These nodes already share volumes and are not moved to ${subnet}: ${retained.join('; ')}.`,
     });
-  if (orders.length === 0) return [];
+  if (requests.length === 0) return [];
   return [
     defineStep<readonly LinstorRequest[]>({
       id: 'replication-paths',
@@ -77,20 +79,20 @@ export async function proposeReplicationPaths(
 
 async function readMissingPaths(client: KubeClient, addresses: ReadonlyMap<string, string>, signal: AbortSignal) {
   const [paths, reading] = await Promise.all([readPaths(client, signal), readStorage(client, signal)]);
-  const orders: LinstorRequest[] = [];
+  const requests: LinstorRequest[] = [];
   for (const [name, address] of addresses) {
     const known = paths.addresses.get(name);
-    if (known === undefined) orders.push(linstorRequests.addAddress(name, address));
+    if (known === undefined) requests.push(linstorRequests.addAddress(name, address));
     else if (known !== address)
       throw noAddress({ name, why: `LINSTOR has the address ${known} for it, but the machine has ${address}` });
   }
-  const kept: string[] = [];
+  const retained: string[] = [];
   const names = [...new Set([...addresses.keys(), ...paths.addresses.keys()])];
   for (const [at, one] of [...addresses.keys()].entries()) {
     const shared = reading === undefined ? [] : resourcesOn(reading, one).flatMap(([, parts]) => parts);
     for (const other of names.slice(at + 1).filter((name) => !paths.hasPath(one, name)))
-      if (shared.some(({ node }) => node === other)) kept.push(`${one} and ${other}`);
-      else orders.push(linstorRequests.setPath(one, other));
+      if (shared.some(({ node }) => node === other)) retained.push(`${one} and ${other}`);
+      else requests.push(linstorRequests.setPath(one, other));
   }
-  return { orders, kept };
+  return { orders: requests, kept: retained };
 }

@@ -27,11 +27,11 @@ export const isPoolUpToDate = ({ taken, given, repairsMirror, hasIdleDisk }: Kno
 /** Compares the disks of a pool with those that the rack file selects. Read-only. Throws the faults of `NodeAgentClient`. */
 export async function readPoolChange(
   of: MachinePool,
-  look: DiskObservation,
+  observation: DiskObservation,
   agent: Pick<NodeAgentClient, 'compare'>,
   signal: AbortSignal,
 ): Promise<PoolChange> {
-  const known = resolvePoolDisks(of.entry, of.pool, look);
+  const known = resolvePoolDisks(of.entry, of.pool, observation);
   if (known.kind === 'unclear') return known;
   if (known.reasons.length > 0) return { kind: 'refused', reasons: known.reasons };
   const names = known.disks.map(({ id }) => diskNameOf(id));

@@ -23,7 +23,7 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
   const files = new MemoryFiles();
   const clock = new VirtualClock();
   const waited: string[] = [];
-  const machine = { disk: vdb, looks: 0, onLook: (_look: number): void => undefined, onCreate: async () => {} };
+  const machine = { disk: vdb, looks: 0, onLook: (_poll: number): void => undefined, onCreate: async () => {} };
   const run = async () => {
     const [pause, stop] = [new AbortController().signal, new AbortController().signal];
     const step = createPoolStep({
@@ -34,8 +34,8 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
       clock,
       async look(_entry, signal) {
         machine.onLook(++machine.looks);
-        const said = await readNodeDisks(linstor.client, 'n1', signal);
-        if (said === undefined) throw new Error('there is no LINSTOR');
+        const reportedDisks = await readNodeDisks(linstor.client, 'n1', signal);
+        if (reportedDisks === undefined) throw new Error('there is no LINSTOR');
         const signatures = linstor.disk === 'pool' ? ['lvm2-pv'] : machine.disk.signatures;
         const disks = [{ ...machine.disk, signatures }];
         const talos = {
@@ -47,7 +47,7 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
           addresses: [{ link: 'eth0', cidr: '10.0.0.1/24' }],
           disks,
         } as const;
-        return { talos, linstor: said, nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() };
+        return { talos, linstor: reportedDisks, nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() };
       },
       async create({ pool }, disks, signal) {
         const paths = disks.map(({ disk }) => disk.path);
@@ -85,8 +85,8 @@ describe('createPoolStep', () => {
 
   it('rechecks right before the request, because the path may point to another disk by then', async () => {
     const { run, machine, linstor } = desk();
-    machine.onLook = (look) => {
-      if (look === 2) machine.disk = { ...vdb, signatures: ['xfs'] };
+    machine.onLook = (inspect) => {
+      if (inspect === 2) machine.disk = { ...vdb, signatures: ['xfs'] };
     };
     expect([await run(), linstor.orders]).toEqual(['agent/disks-not-free', 0]);
   });

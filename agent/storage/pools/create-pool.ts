@@ -22,7 +22,7 @@ export interface CreatePoolOptions extends MachinePool {
  * Creates a storage pool from the approved disks, provided that both Talos and the pool's creator (LINSTOR or the node
  * agent) report them as empty.
  */
-export function createPoolStep({ approved, look, create, clock, ...wanted }: CreatePoolOptions): Step {
+export function createPoolStep({ approved, look: inspect, create, clock, ...wanted }: CreatePoolOptions): Step {
   const {
     entry: { name },
     pool,
@@ -36,7 +36,7 @@ export function createPoolStep({ approved, look, create, clock, ...wanted }: Cre
     timeout: minutes(20),
     turn: { of: 'pool', limit: 10 },
     async check({ uncertain }, signal) {
-      const verdict = evaluatePool(wanted, await look(wanted, signal));
+      const verdict = evaluatePool(wanted, await inspect(wanted, signal));
       if (verdict.kind === 'made') return done;
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
       if (uncertain && mayBeCreating()) return blocked(pendingRequestReason);
@@ -51,7 +51,7 @@ export function createPoolStep({ approved, look, create, clock, ...wanted }: Cre
         memory: { disks: idsOf(disks) },
       });
     },
-    gates: [disksFreeGate(wanted, look)],
+    gates: [disksFreeGate(wanted, inspect)],
     async apply(disks, signal) {
       await create(wanted, disks, signal).finally(() => {
         mayBeCreating = pendingRequestTimer(clock);
@@ -61,13 +61,13 @@ export function createPoolStep({ approved, look, create, clock, ...wanted }: Cre
 }
 
 /** Rechecks the disks. LINSTOR takes device paths, and a reboot may assign those to other disks. */
-const disksFreeGate = (wanted: MachinePool, look: CreatePoolOptions['look']): Gate<readonly DataDisk[]> => ({
+const disksFreeGate = (wanted: MachinePool, inspect: CreatePoolOptions['look']): Gate<readonly DataDisk[]> => ({
   id: 'disks-free',
   title: 'Each approved disk is still empty and at the same path',
   // Cannot be overridden: LINSTOR creates ZFS pools with force, overwriting whatever is there.
   isFinal: true,
   async check(found, signal) {
-    const now = evaluatePool(wanted, await look(wanted, signal));
+    const now = evaluatePool(wanted, await inspect(wanted, signal));
     const isSame = now.kind === 'free' && idsAndPathsOf(now.disks) === idsAndPathsOf(found);
     return isSame ? pass : wait('the disks have changed since they were checked');
   },

@@ -16,7 +16,7 @@ const node = { name: 'n1', connection: 'ONLINE', flags: [] };
 const pool = { name: 'data', node: 'n1', kind: 'LVM_THIN', freeBytes: 9, totalBytes: 9, problems: [] };
 
 /** A machine with system disk `a` and data disks `b` and `c`. */
-const judge = (
+const evaluate = (
   disks: readonly Disk[] = [disk('a'), disk('b'), disk('c')],
   linstor: Partial<NodeDisks> = {},
   {
@@ -46,10 +46,13 @@ const refuses = (reason: RegExp) => ({ kind: 'refused', reasons: [expect.stringM
 
 describe('evaluatePool', () => {
   it('selects every matching disk and identifies it by serial or WWID', () => {
-    expect(judge()).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
+    expect(evaluate()).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
     const both = { storage: [{ transport: 'sas' }] };
     const disks = [disk('a'), disk('b', { transport: 'sas' }), disk('c', { transport: 'sas' })];
-    expect(judge(disks, {}, both)).toMatchObject({ kind: 'free', disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }] });
+    expect(evaluate(disks, {}, both)).toMatchObject({
+      kind: 'free',
+      disks: [{ id: 'serial S-b' }, { id: 'serial S-c' }],
+    });
   });
 
   it.each<[string, Partial<Disk>, RegExp]>([
@@ -62,46 +65,52 @@ describe('evaluatePool', () => {
     ['write protection', { readOnly: true }, /is read-only/],
     ['a different size in LINSTOR', { sizeBytes: 1_999n }, /different disk in LINSTOR: 2000 bytes/],
   ])('refuses the whole pool when one disk has %s', (_what, more, reason) => {
-    const { kind, reasons } = judge([disk('a'), disk('b'), disk('c', more)]) as { kind: string; reasons: string[] };
+    const { kind, reasons } = evaluate([disk('a'), disk('b'), disk('c', more)]) as { kind: string; reasons: string[] };
     expect(kind).toBe('refused');
     expect(reasons[0]).toMatch(reason);
   });
 
   it('accepts an ATA disk, whose serial Talos prefixes with the model', () => {
-    expect(judge(undefined, { free: [free('b'), { ...free('c'), serial: 'c' }] })).toEqual(refuses(/different disk/));
+    expect(evaluate(undefined, { free: [free('b'), { ...free('c'), serial: 'c' }] })).toEqual(
+      refuses(/different disk/),
+    );
     const disks = [disk('a'), disk('b'), { ...disk('c'), serial: 'MODEL_S-c' }];
-    expect(judge(disks, {}, { storage: [{ serial: 'S-b' }, { serial: 'MODEL_S-c' }] })).toMatchObject({ kind: 'free' });
+    expect(evaluate(disks, {}, { storage: [{ serial: 'S-b' }, { serial: 'MODEL_S-c' }] })).toMatchObject({
+      kind: 'free',
+    });
   });
 
   it('refuses a disk that LINSTOR does not list as free or lists with another serial', () => {
-    expect(judge(undefined, { free: [free('b')] })).toEqual(refuses(/^\/dev\/c .* is not listed as free by LINSTOR/));
+    expect(evaluate(undefined, { free: [free('b')] })).toEqual(
+      refuses(/^\/dev\/c .* is not listed as free by LINSTOR/),
+    );
     const other = { ...free('c'), serial: 'S-d' };
-    expect(judge(undefined, { free: [free('b'), other] })).toEqual(refuses(/different disk .* serial S-d/));
+    expect(evaluate(undefined, { free: [free('b'), other] })).toEqual(refuses(/different disk .* serial S-d/));
   });
 
   it('never uses the system disk, even if it matches the selector and looks empty', () => {
     const linstor = { free: [free('a'), free('b'), free('c')] };
-    expect(judge(undefined, linstor, { storage: [{ transport: 'nvme' }] })).toEqual(
+    expect(evaluate(undefined, linstor, { storage: [{ transport: 'nvme' }] })).toEqual(
       refuses(/^\/dev\/a .* is the Talos system disk/),
     );
   });
 
   it('leaves an existing pool unchanged and waits for an unhealthy one', () => {
-    expect(judge(undefined, { pools: [pool] })).toEqual({ kind: 'made' });
-    expect(judge(undefined, { pools: [{ ...pool, name: 'ssd' }] })).toEqual({ kind: 'other', pools: ['ssd'] });
-    expect(judge(undefined, { pools: [{ ...pool, node: 'n2' }] }).kind).toBe('free');
-    expect(judge(undefined, { pools: [{ ...pool, problems: ['no such VG'] }] }).kind).toBe('unclear');
-    expect(judge(undefined, { pools: [{ ...pool, totalBytes: 0 }] }).kind).toBe('unclear');
+    expect(evaluate(undefined, { pools: [pool] })).toEqual({ kind: 'made' });
+    expect(evaluate(undefined, { pools: [{ ...pool, name: 'ssd' }] })).toEqual({ kind: 'other', pools: ['ssd'] });
+    expect(evaluate(undefined, { pools: [{ ...pool, node: 'n2' }] }).kind).toBe('free');
+    expect(evaluate(undefined, { pools: [{ ...pool, problems: ['no such VG'] }] }).kind).toBe('unclear');
+    expect(evaluate(undefined, { pools: [{ ...pool, totalBytes: 0 }] }).kind).toBe('unclear');
   });
 
   it.each([
-    ['the node is not registered in LINSTOR', judge(undefined, { nodes: [] })],
-    ['its satellite is offline', judge(undefined, { nodes: [{ ...node, connection: 'OFFLINE' }] })],
-    ['it is being evacuated', judge(undefined, { nodes: [{ ...node, flags: ['EVACUATE'] }] })],
-    ['a disk has not been probed', judge([disk('a'), disk('b', { isUnprobed: true }), disk('c')])],
-    ['the Node of that name is another machine', judge(undefined, {}, { nodeAddresses: ['10.0.0.2'] })],
-    ['it has no Kubernetes Node', judge(undefined, {}, { nodeAddresses: [] })],
-    ['it is in maintenance mode', judge(undefined, {}, { mode: 'maintenance' })],
+    ['the node is not registered in LINSTOR', evaluate(undefined, { nodes: [] })],
+    ['its satellite is offline', evaluate(undefined, { nodes: [{ ...node, connection: 'OFFLINE' }] })],
+    ['it is being evacuated', evaluate(undefined, { nodes: [{ ...node, flags: ['EVACUATE'] }] })],
+    ['a disk has not been probed', evaluate([disk('a'), disk('b', { isUnprobed: true }), disk('c')])],
+    ['the Node of that name is another machine', evaluate(undefined, {}, { nodeAddresses: ['10.0.0.2'] })],
+    ['it has no Kubernetes Node', evaluate(undefined, {}, { nodeAddresses: [] })],
+    ['it is in maintenance mode', evaluate(undefined, {}, { mode: 'maintenance' })],
   ])('returns unclear while %s', (_what, verdict) => {
     expect(verdict.kind).toBe('unclear');
   });

@@ -12,24 +12,24 @@ const nodes = [{ name: 'n1', connection: 'ONLINE', flags: [] }];
 
 it('refuses a non-empty disk at once, unless LINSTOR may still be creating the pool of an earlier run', async () => {
   const clock = new VirtualClock();
-  const told: string[] = [];
-  const stepOf = (wasAsked: boolean) =>
+  const reported: string[] = [];
+  const stepOf = (wasRequested: boolean) =>
     inspectPoolDisksStep({
-      ...{ entry, pool: barePool(entry.storage), isLocal: false, clock, wasAsked, timeout: minutes(5) },
+      ...{ entry, pool: barePool(entry.storage), isLocal: false, clock, wasRequested, timeout: minutes(5) },
       look: async () => ({
         ...{ talos: { ...running, addresses }, linstor: { nodes, pools: [], free: [] } },
         ...{ nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() },
       }),
-      tell: ({ kind }) => void told.push(kind),
+      tell: ({ kind }) => void reported.push(kind),
     });
   const check = (step = stepOf(false)) =>
     step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
-  expect([await check(), told]).toEqual([{ kind: 'done' }, ['refused']]);
+  expect([await check(), reported]).toEqual([{ kind: 'done' }, ['refused']]);
   const again = stepOf(true);
   expect(await check(again)).toMatchObject({
     kind: 'blocked',
     reason: expect.stringContaining('still be creating') as string,
   });
   await clock.sleep(minutes(2));
-  expect([await check(again), told]).toEqual([{ kind: 'done' }, ['refused', 'refused']]);
+  expect([await check(again), reported]).toEqual([{ kind: 'done' }, ['refused', 'refused']]);
 });

@@ -8,7 +8,7 @@ import { pendingRequestReason, pendingRequestTimer } from './pending-request.ts'
 export interface InspectPoolDisksOptions extends MachinePool, Pick<CreatePoolOptions, 'look' | 'clock'> {
   readonly timeout: Millis;
   /** An earlier run requested the pool from LINSTOR and did not see the result. */
-  readonly wasAsked: boolean;
+  readonly wasRequested: boolean;
   readonly tell: (verdict: PoolVerdict) => void;
 }
 
@@ -19,7 +19,7 @@ export function inspectPoolDisksStep({
   look,
   clock,
   timeout,
-  wasAsked,
+  wasRequested,
   tell,
   ...wanted
 }: InspectPoolDisksOptions): Step {
@@ -36,7 +36,7 @@ export function inspectPoolDisksStep({
       const verdict = evaluatePool(wanted, await look(wanted, signal));
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
       // A partly created pool looks like a non-empty disk.
-      if (verdict.kind === 'refused' && wasAsked && mayBeCreating()) return blocked(pendingRequestReason);
+      if (verdict.kind === 'refused' && wasRequested && mayBeCreating()) return blocked(pendingRequestReason);
       tell(verdict);
       return done;
     },

@@ -20,12 +20,12 @@ const namesOf = (disks: readonly DataDisk[]) => disks.map(({ id }) => diskNameOf
 export function poolDeps(rack: OpenRack, agent: NodeAgentClient): Pick<CreatePoolOptions, 'clock' | 'look' | 'create'> {
   const { cluster, options, ports } = rack;
   const { spec } = options.rackFile;
-  const look = diskInspector(rack);
+  const inspect = diskInspector(rack);
   return {
     clock: ports.clock,
     async look(wanted, signal) {
       const { entry, pool, isLocal } = wanted;
-      const seen = { ...(await look(entry, signal)), ...(isLocal && { linstor: undefined }) };
+      const seen = { ...(await inspect(entry, signal)), ...(isLocal && { linstor: undefined }) };
       if (seen.linstor === undefined && !isLocal) throw noLinstor({ rack: spec.name });
       if (
         !needsNodeAgent(wanted) ||

@@ -6,7 +6,7 @@ import { createInitialPools, storageApply } from './run-storage-apply.ts';
 
 const [a, b] = [{ model: 'a' }, { model: 'b' }];
 const groupsOn = (rack: StorageRack) => rack.disksOf('n1').map(({ group, layout }) => group ?? layout.zpool);
-const told = (rack: StorageRack) => JSON.stringify(rack.events);
+const eventsJson = (rack: StorageRack) => JSON.stringify(rack.events);
 
 describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => {
   const storage = { driver };
@@ -26,7 +26,7 @@ describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => 
       expect(rack.disksOf('n3').at(-1)?.layout.isMirror ?? false).toBe(mirror);
       const done = rack.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
       expect(done).toEqual(expect.arrayContaining(['volume/read', 'volume/read/fast']));
-      expect(told(rack)).not.toContain('plan.doubted');
+      expect(eventsJson(rack)).not.toContain('plan.doubted');
     },
   );
 
@@ -76,7 +76,7 @@ describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => 
     const added = rack.disksOf('n1')[1]!;
     added.isUnused = true;
     expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
-    expect(told(rack)).toContain('Update pool data on n1: extend onto a previously added disk');
+    expect(eventsJson(rack)).toContain('Update pool data on n1: extend onto a previously added disk');
     expect(added.isUnused).toBe(false);
   });
 
@@ -138,7 +138,7 @@ describe('storage apply', () => {
     const { addresses, hasPath } = await readPaths(rack.client);
     expect(addresses.get('n2')).toBe('10.40.0.12');
     expect([hasPath('n1', 'n2'), hasPath('n3', 'n1'), hasPath('n2', 'n3')]).toEqual([false, true, true]);
-    expect(told(rack)).toContain('are not moved to 10.40.0.0/24: n1 and n2');
+    expect(eventsJson(rack)).toContain('are not moved to 10.40.0.0/24: n1 and n2');
   });
 
   it('creates no pool on machines outside the replication network', async () => {

@@ -56,7 +56,7 @@ export const storageApply = ({ only, approval, answerTimeout, skipsPoolUpdates }
       const inspections = wanted.map((one) =>
         inspectPoolDisksStep({
           ...{ ...one, look: deps.look, clock: deps.clock, timeout: answerTimeout },
-          wasAsked: rack.journal.pastOf(poolStepId('pool', one)).uncertain,
+          wasRequested: rack.journal.pastOf(poolStepId('pool', one)).uncertain,
           tell: (verdict) => verdicts.set(one, verdict),
         }),
       );

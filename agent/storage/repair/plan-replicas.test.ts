@@ -3,19 +3,19 @@ import { type KubeClient, linstorRequests, readDesiredReplicas, type StorageRead
 import { linstorReading } from '../../../test/recorded/recorded-storage.ts';
 import { planReplicas } from './plan-replicas.ts';
 
-const whole = linstorReading('view-resources-2-plus-tiebreaker');
+const inSync = linstorReading('view-resources-2-plus-tiebreaker');
 const plan = (reading: Partial<StorageReading>, hasRules = false) =>
-  planReplicas({ ...whole, ...reading }, new Map(['vol1', 'vol2'].map((name) => [name, { count: 3, hasRules }])));
+  planReplicas({ ...inSync, ...reading }, new Map(['vol1', 'vol2'].map((name) => [name, { count: 3, hasRules }])));
 
 it('converts a tie-breaker to a diskful replica, or adds a replica if there is none', () => {
   expect(plan({}).orders).toMatchObject([{ order: linstorRequests.fillPart('vol1', 'n3', 'data') }]);
-  expect(plan({ replicas: whole.replicas.slice(0, 2) }).orders).toMatchObject([
+  expect(plan({ replicas: inSync.replicas.slice(0, 2) }).orders).toMatchObject([
     { order: linstorRequests.addCopy('vol1', 'n3', 'data') },
   ]);
 });
 
 it('adds no replica to a volume that is unhealthy or has placement rules', () => {
-  expect(plan({ nodes: whole.nodes.slice(1) }).orders).toEqual([]);
+  expect(plan({ nodes: inSync.nodes.slice(1) }).orders).toEqual([]);
   expect(plan({}, true)).toEqual({
     orders: [],
     short: [{ resource: 'vol1', reason: expect.stringContaining('rules') as string }],
@@ -24,7 +24,7 @@ it('adds no replica to a volume that is unhealthy or has placement rules', () =>
 
 it('does not allocate the free space of a pool twice', () => {
   const replicas = ['vol1', 'vol2'].flatMap((resource) =>
-    whole.replicas.map((one) => ({
+    inSync.replicas.map((one) => ({
       ...one,
       resource,
       volumes: one.volumes.map((volume) => ({ ...volume, allocatedBytes: 10 ** 9 })),
@@ -52,11 +52,11 @@ it.each([
       { name: 'sc', select_filter: { place_count: 3, replicas_on_different: [zone], replicas_on_same: same } },
     ],
   };
-  const wished = await readDesiredReplicas({
+  const desired = await readDesiredReplicas({
     list: async () => [{ metadata: { name: 'linstor-controller' } }],
-    askService: async ({ path }: { path: string }) => answers[path],
+    getFromService: async ({ path }: { path: string }) => answers[path],
   } as unknown as KubeClient);
-  const pools = whole.pools.map((pool) => ({ ...pool, freeBytes: 2 * 10 ** 9 }));
-  const { orders } = planReplicas({ ...whole, pools, replicas: whole.replicas.slice(0, 1) }, wished);
+  const pools = inSync.pools.map((pool) => ({ ...pool, freeBytes: 2 * 10 ** 9 }));
+  const { orders } = planReplicas({ ...inSync, pools, replicas: inSync.replicas.slice(0, 1) }, desired);
   expect(orders.map(({ node }) => node)).toEqual(nodes);
 });

@@ -41,7 +41,7 @@ export function planReplicas(
   const healthyPools = pools.filter(
     (pool) => poolProblems(pool).length + linstorNodeProblems(pool.node, nodes).length === 0,
   );
-  const orders: ReplicaChange[] = replicas
+  const changes: ReplicaChange[] = replicas
     .filter(
       (replica) =>
         isDetached(replica) &&
@@ -78,7 +78,7 @@ export function planReplicas(
       const { node, name } = pool;
       reservedBytes.set(pool, (reservedBytes.get(pool) ?? 0) + bytes);
       const how = parts.some((part) => part.node === node) ? 'fillPart' : 'addCopy';
-      orders.push({
+      changes.push({
         resource,
         node,
         title: `Add a replica of ${resource} on ${node}`,
@@ -86,7 +86,7 @@ export function planReplicas(
       });
     }
   }
-  return { orders, short };
+  return { orders: changes, short };
 }
 
 /** Whether this pool is in a different failure domain from all `others`. Always true if the volume has no such rule. */

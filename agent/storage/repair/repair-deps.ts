@@ -7,7 +7,7 @@ import { requireStorageReading } from '../read-storage-report.ts';
 export interface RepairDeps {
   /** Reads LINSTOR. Throws `agent/no-linstor` instead of returning an empty reading. */
   readonly read: (signal: AbortSignal) => Promise<StorageReading>;
-  readonly tell: (order: LinstorRequest, signal: AbortSignal) => Promise<void>;
+  readonly tell: (request: LinstorRequest, signal: AbortSignal) => Promise<void>;
   readonly agent: Pick<NodeAgentClient, 'listen' | 'link'>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
 }
@@ -16,6 +16,6 @@ export interface RepairDeps {
 export const repairDeps = ({ cluster: { kube }, options, ports: { clock } }: OpenRack): RepairDeps => ({
   clock,
   agent: nodeAgentClient(options.rackFile.spec, kube, clock),
-  tell: (order, signal) => kube((client) => sendToLinstor(client, order, signal)),
+  tell: (request, signal) => kube((client) => sendToLinstor(client, request, signal)),
   read: (signal) => requireStorageReading(options.rackFile.spec.name, kube, signal),
 });

@@ -49,9 +49,9 @@ describe('storage repair', () => {
 
   it('keeps a replica when another one fails 20 seconds after planning', async () => {
     const { rack, volumes } = await afterError();
-    const [begun, view] = [rack.clock.monotonic(), volumes.view.bind(volumes)];
+    const [started, view] = [rack.clock.monotonic(), volumes.view.bind(volumes)];
     vi.spyOn(volumes, 'view').mockImplementation(() =>
-      view((node) => node !== 'n1' || rack.clock.monotonic() - begun < seconds(20)),
+      view((node) => node !== 'n1' || rack.clock.monotonic() - started < seconds(20)),
     );
     expect(await rack.run(giveUp, 'n3')).toContain('n1 has not reported its disk state');
     expect(volumes.uses('n3', 'data')).toBe(true);

@@ -50,9 +50,9 @@ export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): Rac
       const plan = await proposeDiscard(reading, { resource, victim }, deps, stop);
       return offer(rack, approval, { plan, losing: [victim], done: `all replicas of ${resource} are in sync again` });
     }
-    const wished = await rack.cluster.kube((client) => readDesiredReplicas(client, stop));
-    const { plan, left } = await proposeRepairs(reading, wished, deps, stop);
-    for (const trouble of left) emit({ type: 'plan.doubted', reason: `Not repaired by this plan: ${trouble}.` });
+    const desired = await rack.cluster.kube((client) => readDesiredReplicas(client, stop));
+    const { plan, left } = await proposeRepairs(reading, desired, deps, stop);
+    for (const problem of left) emit({ type: 'plan.doubted', reason: `Not repaired by this plan: ${problem}.` });
     const outcome = await offer(rack, approval, {
       plan,
       losing: [],
@@ -80,6 +80,6 @@ async function offer(rack: OpenRack, approval: Approval, { plan, losing, ...end 
     { spec: { ...spec, machines }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     plan,
   );
-  const ask = () => requestApproval(view, losing, approval, 'discards volume data on');
-  return runProposal(rack, { ...end, view, ask, assumed: 'flags', plan: () => plan });
+  const confirm = () => requestApproval(view, losing, approval, 'discards volume data on');
+  return runProposal(rack, { ...end, view, ask: confirm, assumed: 'flags', plan: () => plan });
 }

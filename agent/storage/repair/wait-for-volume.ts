@@ -25,10 +25,10 @@ export function waitForHealthyVolume(resource: string, { read, clock }: RepairDe
     async check(_past, signal) {
       const { nodes, replicas } = await read(signal);
       const parts = replicas.filter((one) => one.resource === resource);
-      const troubles = parts.length === 0 ? ['LINSTOR reports no replicas'] : drbdResourceProblems(parts, nodes);
-      const [first] = troubles;
+      const problems = parts.length === 0 ? ['LINSTOR reports no replicas'] : drbdResourceProblems(parts, nodes);
+      const [first] = problems;
       if (first === undefined) return done;
-      if (isStalled(troubles.join()))
+      if (isStalled(problems.join()))
         throw storageNotRepaired({ troubles: [`${resource}: ${first} (no progress for 10 minutes)`] });
       return blocked(first);
     },

@@ -10,11 +10,11 @@ import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-deps.ts';
 
 /** The clients, secrets and clock that config steps use. The operator's flags are in `ConfigPolicy`. */
 export interface ConfigDeps
-  extends Pick<UpgradeDeps, 'spec' | 'cluster' | 'claim' | 'find' | 'askEtcd' | 'backup' | 'journal'> {
+  extends Pick<UpgradeDeps, 'spec' | 'cluster' | 'claim' | 'find' | 'queryEtcd' | 'backup' | 'journal'> {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep' | 'now'>;
   readonly random: Random;
   /** Whether applying the config to a machine was started and its outcome is unknown. */
-  readonly isBegun: (name: string) => boolean;
+  readonly wasStarted: (name: string) => boolean;
   readonly secrets: TalosSecrets;
   readonly memory: Pick<RackMemory, 'sentConfig'>;
   readonly recordConfig: RecordConfig;
@@ -30,18 +30,18 @@ export async function configDeps(rack: OpenRack): Promise<ConfigDeps> {
   const { secrets, ports, memory, journal } = rack;
   const [bundle, keys] = [await secrets.read(), await secrets.keys()];
   if (bundle === undefined || keys === undefined) throw noKeys({ path: secrets.path });
-  const { spec, cluster, claim, find, askEtcd, backup, recordConfig, clock } = upgradeDeps(rack);
+  const { spec, cluster, claim, find, queryEtcd, backup, recordConfig, clock } = upgradeDeps(rack);
   return {
     spec,
     cluster,
     claim,
     find,
-    askEtcd,
+    queryEtcd,
     backup,
     journal,
     recordConfig,
     clock,
-    isBegun: (name) => journal.pastOf(settingsStepId(name)).uncertain,
+    wasStarted: (name) => journal.pastOf(settingsStepId(name)).uncertain,
     memory,
     secrets: bundle,
     random: ports.random,

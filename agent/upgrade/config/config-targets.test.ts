@@ -18,8 +18,8 @@ async function namesOf({ outcome, nodes = [] }: { outcome: string; nodes?: reado
   await journal.append({ type: 'run.ended', outcome });
   const kube = (use: (client: object) => unknown) => use({ list: async () => nodes });
   const rack = { journal, cluster: { kube }, options: { rackFile: { spec } } } as unknown as OpenRack;
-  const ways = await configTargets(rack, spec.machines, new Map([['cp-1', { differences }]]));
-  return ways.map(({ entry }) => entry.name);
+  const targets = await configTargets(rack, spec.machines, new Map([['cp-1', { differences }]]));
+  return targets.map(({ entry }) => entry.name);
 }
 
 describe('configTargets', () => {

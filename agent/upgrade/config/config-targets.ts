@@ -15,8 +15,8 @@ import { type ConfigState, configDifferences } from './inspect-config.ts';
  */
 export async function configTargets(
   rack: OpenRack,
-  asked: readonly MachineSpec[],
-  looks: ReadonlyMap<string, Pick<ConfigState, 'differences'>>,
+  requestedMachines: readonly MachineSpec[],
+  states: ReadonlyMap<string, Pick<ConfigState, 'differences'>>,
 ): Promise<readonly ConfigTarget[]> {
   const { journal, options } = rack;
   const drained = (await listCordoned(rack)).filter((node) => upgradeFailureOf(node) === undefined);
@@ -25,9 +25,9 @@ export async function configTargets(
     ...pendingVolumeChecks(options.rackFile.spec, journal),
   ];
   const last = interruptedMachine(journal, settingsStepId);
-  const targets = asked.map((entry) => ({
+  const targets = requestedMachines.map((entry) => ({
     entry,
-    differences: looks.get(entry.name)?.differences ?? [],
+    differences: states.get(entry.name)?.differences ?? [],
     isCordoned: cordoned.includes(entry.name) && !isUpgradeInProgress(journal, entry.name),
   }));
   const isUnfinished = ({ entry: { name }, isCordoned }: ConfigTarget) =>

@@ -10,6 +10,6 @@ it.each([
   [change('UserVolumeConfig data provisioning.minSize'), ['created partitions and volumes']],
   [change('machine.files[0].path', 'reboot'), ['written files', 'changes that need a reboot (machine.files[0].path)']],
   [change('cluster.inlineManifests[0].name'), ['created Kubernetes objects']],
-])('lists what Talos would not revert: %o', (difference, says) => {
-  expect(irreversibleEffects([difference])).toEqual(says);
+])('lists what Talos would not revert: %o', (difference, message) => {
+  expect(irreversibleEffects([difference])).toEqual(message);
 });

@@ -14,11 +14,11 @@ const manifestSettings = /^(cluster\.|machine\.features\.|Kube(?!let|Span))/;
 /**
  * Returns the step that syncs the bootstrap manifests after a config rollout, if the rollout may change them or they
  * are outdated already, as after an interrupted run. Each control plane renders its own manifests, so nothing is synced
- * unless `asked` has them all.
+ * unless `requestedMachines` has them all.
  */
 export async function manifestSteps(
   rack: OpenRack,
-  asked: readonly { readonly name: string }[],
+  requestedMachines: readonly { readonly name: string }[],
   targets: readonly ConfigTarget[],
 ): Promise<Plan> {
   const { cluster, claim, options } = rack;
@@ -29,7 +29,7 @@ export async function manifestSteps(
       entry.role === 'controlplane' && configDifferences(differences).some(({ what }) => manifestSettings.test(what)),
   );
   const [source] = controlPlanes;
-  if (source === undefined || controlPlanes.some(({ name }) => !asked.some((one) => one.name === name))) {
+  if (source === undefined || controlPlanes.some(({ name }) => !requestedMachines.some((one) => one.name === name))) {
     if (mayChange) warn('The bootstrap manifests are synced only by a run that includes all control planes.');
     return [];
   }

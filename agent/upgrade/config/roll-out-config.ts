@@ -49,21 +49,30 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
       const { only, approval } = options;
       const deps = await configDeps(rack);
       const machines = machinesToChange(rack, only);
-      const asked = configRolloutOrder(upgradeOrder(machines, { leader: await etcdLeader(rack) }), options.pace.canary);
-      const looks = new Map<string, ConfigState>();
-      const early = outcomeOf(await rack.execute(inspectPlan(deps, asked, { looks, timeout: options.answerTimeout })));
+      const requestedMachines = configRolloutOrder(
+        upgradeOrder(machines, { leader: await etcdLeader(rack) }),
+        options.pace.canary,
+      );
+      const states = new Map<string, ConfigState>();
+      const early = outcomeOf(
+        await rack.execute(inspectPlan(deps, requestedMachines, { looks: states, timeout: options.answerTimeout })),
+      );
       if (early !== undefined) return { early };
-      const targets = await configTargets(rack, asked, looks);
+      const targets = await configTargets(rack, requestedMachines, states);
       const isAllMachines = only.length === 0 && rack.orders.standing().locked.size === 0;
       const remember = recordApplied(rack, appliedPaths(machines, { isAllMachines }));
       const applied = configPlan(targets, deps, options);
-      const sync = await manifestSteps(rack, asked, targets);
+      const sync = await manifestSteps(rack, requestedMachines, targets);
       const first = applied.length === 0 && sync.length > 0 ? [deps.claim.step] : applied;
       const steps = [...first, ...sync.map((step) => ({ ...step, after: first.slice(-1).map(({ id }) => id) }))];
       const plan = [...steps, { ...remember, after: steps.slice(-1).map(({ id }) => id) }];
       // Nothing to change, so there is no prompt; only record that the machines match the rack file.
       if (steps.length === 0 && !options.readOnly) await rack.execute([remember]);
-      const view = await viewConfigPlan(rack, { asked, looks, plan: steps.length === 0 ? [] : plan });
+      const view = await viewConfigPlan(rack, {
+        asked: requestedMachines,
+        looks: states,
+        plan: steps.length === 0 ? [] : plan,
+      });
       return {
         view: await viewGates(rack, plan, view),
         ensureReady: async () => {
@@ -92,11 +101,11 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
     },
   });
 
-/** Steps that read each machine's config into `looks`. */
+/** Steps that read each machine's config into `states`. */
 const inspectPlan = (
   deps: ConfigDeps,
   machines: readonly MachineSpec[],
-  { looks, timeout }: { readonly looks: Map<string, ConfigState>; readonly timeout: Millis },
+  { looks: states, timeout }: { readonly looks: Map<string, ConfigState>; readonly timeout: Millis },
 ): Plan =>
   machines.map((entry) => ({
     id: `answer/${entry.name}`,
@@ -107,7 +116,7 @@ const inspectPlan = (
     async check(_past, signal) {
       const state = await inspectConfig(entry, deps, signal);
       if (typeof state === 'string') return blocked(state);
-      looks.set(entry.name, state);
+      states.set(entry.name, state);
       return done;
     },
   }));
@@ -115,16 +124,16 @@ const inspectPlan = (
 async function viewConfigPlan(
   { options, watch }: OpenRack,
   {
-    asked,
-    looks,
+    asked: requestedMachines,
+    looks: states,
     plan,
   }: { readonly asked: readonly MachineSpec[]; readonly looks: ReadonlyMap<string, ConfigState>; readonly plan: Plan },
 ): Promise<PlanView> {
-  const spec = { ...options.rackFile.spec, machines: asked };
+  const spec = { ...options.rackFile.spec, machines: requestedMachines };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
   const withChanges = (machine: PlannedMachine): PlannedMachine => ({
     ...machine,
-    changes: configDifferences(looks.get(machine.name)?.differences ?? []).map(({ what, runs, wanted }) => ({
+    changes: configDifferences(states.get(machine.name)?.differences ?? []).map(({ what, runs, wanted }) => ({
       document: 'main',
       path: what,
       ...(runs === undefined ? {} : { before: runs }),

@@ -12,8 +12,8 @@ const change = (more: Partial<Difference>): Difference => ({
 const forLife = change({ part: 'machine', what: 'disk', takes: 'install' });
 const edited = change({ changedBy: 'somebody' });
 const reason = { overwriteBecause: 'was for a test' };
-const codeOf = (differences: readonly Difference[], wish = { overwriteBecause: undefined as string | undefined }) =>
-  validateChanges('cp-1', differences, wish)?.code;
+const codeOf = (differences: readonly Difference[], options = { overwriteBecause: undefined as string | undefined }) =>
+  validateChanges('cp-1', differences, options)?.code;
 
 describe('validateChanges', () => {
   it.each([

@@ -64,7 +64,7 @@ export const manualEditsGate = (
     if (refusal !== undefined) return stop(refusal);
     const edited = configDifferences(differences).filter(isManualEdit);
     if (edited.length === 0 || policy.overwriteBecause === undefined) return pass;
-    const says = `not applied by Rackwright: ${edited.map(({ what }) => what).join(', ')}`;
-    return { kind: 'pass', overridden: [{ check: 'edits', says, reason: policy.overwriteBecause }] };
+    const message = `not applied by Rackwright: ${edited.map(({ what }) => what).join(', ')}`;
+    return { kind: 'pass', overridden: [{ check: 'edits', says: message, reason: policy.overwriteBecause }] };
   },
 });

@@ -22,7 +22,7 @@ const images = Object.fromEntries(
     `lab/${part}:v1.35.0`,
   ]),
 );
-const ways = [
+const machineTargets = [
   { entry: controlPlane!, images },
   { entry: worker!, images: { kubelet: images['kubelet']! } },
 ];
@@ -34,7 +34,7 @@ const ready = [{ type: 'Ready', status: 'True' }];
 function clusterOf(
   says: { apiServer?: string; pod?: string; kubelet?: string; metrics?: string; isReady?: boolean },
   { more = {}, policy = defaultPolicy() } = {},
-  asked = ways,
+  targets = machineTargets,
 ) {
   const { apiServer = 'v1.34.1', pod = 'lab/old:v1.34.1', kubelet = 'v1.34.1', metrics = '' } = says;
   const sent: string[] = [];
@@ -75,10 +75,10 @@ function clusterOf(
       gate: { id: 'claim', title: '', check: async () => pass },
     },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running' }),
-    askEtcd: async () => ({ members: [{}], problems: [] }),
+    queryEtcd: async () => ({ members: [{}], problems: [] }),
     recordConfig: async () => void sent.push('remembered'),
   } as unknown as KubernetesDeps;
-  const plan = kubernetesPlan(asked, deps, policy);
+  const plan = kubernetesPlan(targets, deps, policy);
   return { sent, plan, config: () => config, step: (id: string) => plan.find((step) => step.id === id)! };
 }
 
@@ -119,7 +119,7 @@ describe('kubernetesPlan', () => {
   it('restarts no API server while another is not ready, and upgrades that one first', async () => {
     const second = { ...controlPlane!, name: 'node-3' };
     const more = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
-    const { plan, step } = clusterOf({ isReady: false }, { more }, [...ways, { entry: second, images }]);
+    const { plan, step } = clusterOf({ isReady: false }, { more }, [...machineTargets, { entry: second, images }]);
     await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver on node-3 is not ready');
     expect(plan.find(({ id }) => id.startsWith('kube-apiserver/'))?.machine).toBe('node-3');
   });

@@ -86,7 +86,7 @@ function stepsOf(
     const named = (kind: string) => (step: Step) => ({ ...step, id: `${kind}/${upgrade.id}` });
     const window = windowSteps(
       entry,
-      { clock: deps.clock, isBegun: () => deps.isOpen(upgrade.id) },
+      { clock: deps.clock, wasStarted: () => deps.isOpen(upgrade.id) },
       policy.pace,
       [],
     ).map(named('window'));
@@ -106,7 +106,7 @@ function gatesOf(
   policy: KubernetesPolicy,
 ): readonly Gate[] {
   const to = releaseOf(image);
-  const { controlPlanes, cluster, claim, askEtcd: ask, clock } = deps;
+  const { controlPlanes, cluster, claim, queryEtcd: ask, clock } = deps;
   const others = controlPlanes.filter((one) => one.name !== name);
   const isPod = part !== 'kubelet' && part !== 'kube-proxy';
   return [

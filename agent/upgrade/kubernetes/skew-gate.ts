@@ -32,9 +32,9 @@ export const skewGate = (
   async check(_found, signal) {
     // Skip the API server being upgraded: if it does not start with its new image, it must be possible to give it
     // another.
-    const asked = controlPlanes.filter(({ name }) => what.part !== 'kube-apiserver' || name !== what.on);
-    const versions = await readVersions(asked, cluster, signal);
-    const unreachable = asked.find(({ name }) => !versions.apiServers.some((one) => one.name === name));
+    const targets = controlPlanes.filter(({ name }) => what.part !== 'kube-apiserver' || name !== what.on);
+    const versions = await readVersions(targets, cluster, signal);
+    const unreachable = targets.find(({ name }) => !versions.apiServers.some((one) => one.name === name));
     if (unreachable !== undefined) return wait(`the API server on ${unreachable.name} is unreachable`);
     const reason = skewViolation(what, versions);
     // Waiting is enough: a skew that this run does not resolve was refused before it started.

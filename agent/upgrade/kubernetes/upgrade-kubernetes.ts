@@ -54,11 +54,13 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const isOpen = (step: string) => rack.journal.pastOf(step).uncertain;
       const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
       const deps: KubernetesDeps = { ...(await configDeps(rack)), controlPlanes, isOpen };
-      const asked = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
+      const requestedMachines = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
       const seen: Inspection = { looks: new Map(), versions: undefined, manifests: undefined };
-      const early = outcomeOf(await rack.execute(inspectPlan(deps, { asked, controlPlanes, seen, timeout })));
+      const early = outcomeOf(
+        await rack.execute(inspectPlan(deps, { asked: requestedMachines, controlPlanes, seen, timeout })),
+      );
       if (early !== undefined) return { early };
-      const targets = asked
+      const targets = requestedMachines
         .map((entry) => ({
           entry,
           images: selectedComponents(seen.looks.get(entry.name)?.wanted ?? {}, { isAllMachines }),
@@ -77,13 +79,13 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const steps = kubernetesPlan(targets, deps, options, { hasOutdatedManifests, componentGates: [flagsGate] });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
-      const view = await viewKubernetes(rack, { asked, looks: seen.looks, plan });
+      const view = await viewKubernetes(rack, { asked: requestedMachines, looks: seen.looks, plan });
       return {
         view: await viewGates(rack, plan, view),
         ensureReady: async () => {
           const { versions = { apiServers: [], kubelets: [] } } = seen;
           ensureKubernetesPath(versions.apiServers, version);
-          for (const { name } of isAllMachines ? controlPlanes.slice(0, 1) : asked)
+          for (const { name } of isAllMachines ? controlPlanes.slice(0, 1) : requestedMachines)
             ensureSkew({ part: isAllMachines ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
           for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
             ensureSupported(name, observation.version, version);
@@ -118,7 +120,7 @@ interface Inspection {
 const inspectPlan = (
   deps: KubernetesDeps,
   {
-    asked,
+    asked: requestedMachines,
     controlPlanes,
     seen,
     timeout,
@@ -141,7 +143,7 @@ const inspectPlan = (
       return done;
     },
   },
-  ...asked.map((entry) => ({
+  ...requestedMachines.map((entry) => ({
     id: `answer/${entry.name}`,
     title: `Read the Kubernetes images of ${entry.name}`,
     machine: entry.name,
@@ -159,7 +161,7 @@ const inspectPlan = (
 async function viewKubernetes(
   { options, watch }: OpenRack,
   {
-    asked,
+    asked: requestedMachines,
     looks,
     plan,
   }: {
@@ -168,7 +170,7 @@ async function viewKubernetes(
     readonly plan: Plan;
   },
 ): Promise<PlanView> {
-  const spec = { ...options.rackFile.spec, machines: asked };
+  const spec = { ...options.rackFile.spec, machines: requestedMachines };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
   const withChanges = (machine: PlannedMachine): PlannedMachine => {
     const { has = {}, wanted = {} } = looks.get(machine.name) ?? {};

@@ -47,18 +47,18 @@ export function rollbackRoute(
   const isUpgraded = lastStarted(journal, [upgrade, installStepId(name)]) === upgrade;
   const memory = isUpgraded ? journal.pastOf(upgrade).memory : undefined;
   const { runs, version, entry, target = from.name } = memory ?? {};
-  const isUnderWay = journal.pastOf(rollbackStepId(name)).uncertain;
+  const isInProgress = journal.pastOf(rollbackStepId(name)).uncertain;
   // Another computer may have upgraded the machine since.
   const isCurrent = runs === from.name || from.name === target || from.name.startsWith(`${target} `);
   const to = runs !== undefined && version !== undefined && isCurrent ? { version, name: runs } : undefined;
   if (hasBootEntries(entries)) {
-    const isBack = !isUnderWay && entries.next.toLowerCase() === entry?.toLowerCase();
-    const keepsRunning = isBack || (!isUnderWay && nextBootEntryDiffers(entries));
+    const isBack = !isInProgress && entries.next.toLowerCase() === entry?.toLowerCase();
+    const keepsRunning = isBack || (!isInProgress && nextBootEntryDiffers(entries));
     return { from, to: keepsRunning ? from : to, isBack };
   }
   const pending = pendingImageOf(memory, observation) ?? (hasStartedInThisBoot(node, observation) ? 'unknown' : 'none');
   if (pending === 'unknown') throw pendingImageUnknown({ name });
-  const isBack = !isUnderWay && pending === 'none' && (to?.name === from.name || hasFallenBack(node, observation));
+  const isBack = !isInProgress && pending === 'none' && (to?.name === from.name || hasFallenBack(node, observation));
   return { from, to: isBack ? from : to, isBack };
 }
 

@@ -64,14 +64,14 @@ export const rollback = (options: RollbackOptions): RackJob => {
         : undefined;
       const booted = first && (await runProposal(rack, first));
       if (booted !== undefined && booted.kind !== 'done') return booted;
-      const looked = { only: [name], answerTimeout: options.answerTimeout };
-      const seen = await inspectMachines(rack, looked);
+      const inspectOptions = { only: [name], answerTimeout: options.answerTimeout };
+      const seen = await inspectMachines(rack, inspectOptions);
       if ('early' in seen) return seen.early;
       const [machine] = seen;
       if (machine === undefined) return { kind: 'shown', steps: 0 };
       const outcome = await runProposal(rack, await proposeRollback(rack, machine, options));
       if (outcome.kind !== 'done') return outcome;
-      const now = await inspectMachines(rack, looked);
+      const now = await inspectMachines(rack, inspectOptions);
       return 'early' in now ? now.early : { kind: 'done', what: await describeNow(rack, now) };
     },
   };
@@ -149,8 +149,11 @@ function etcdGates(
   policy: DisruptionPolicy,
 ): readonly Gate[] {
   const others = options.rackFile.spec.machines.filter((one) => one.role === 'controlplane' && one.name !== name);
-  const askOthers = others.length === 0 ? undefined : (signal: AbortSignal) => cluster.etcdCluster(others, signal);
-  return role === 'controlplane' ? [remainingQuorumGate({ name, askOthers, outageBecause: policy.outageBecause })] : [];
+  const queryOtherMembers =
+    others.length === 0 ? undefined : (signal: AbortSignal) => cluster.etcdCluster(others, signal);
+  return role === 'controlplane'
+    ? [remainingQuorumGate({ name, queryOtherMembers, outageBecause: policy.outageBecause })]
+    : [];
 }
 
 function rollbackPlan(

@@ -20,13 +20,13 @@ describe('a maintenance window', () => {
   });
 
   it('blocks a machine that has not started, but not one that has', async () => {
-    const step = (isBegun: boolean) =>
+    const step = (wasStarted: boolean) =>
       waitForMaintenanceWindow({
         name: 'w-1',
         after: [],
         window: night,
         clock: { now: () => at(12, 0) },
-        isBegun: () => isBegun,
+        wasStarted: () => wasStarted,
       });
     const { signal } = new AbortController();
     expect(await step(false).check(past, signal)).toEqual({ kind: 'blocked', reason: 'waiting until 22:00' });

@@ -9,11 +9,11 @@ export interface MaintenanceWindowOptions {
   readonly window: TimeWindow;
   readonly clock: Pick<Clock, 'now'>;
   /** Whether an earlier run already asked the machine to go down. Such a machine is finished at any time of day. */
-  readonly isBegun: () => boolean;
+  readonly wasStarted: () => boolean;
 }
 
 /** Waits for the maintenance window before a machine starts. A machine that is already in progress continues. */
-export function waitForMaintenanceWindow({ name, after, window, clock, isBegun }: MaintenanceWindowOptions): Step {
+export function waitForMaintenanceWindow({ name, after, window, clock, wasStarted }: MaintenanceWindowOptions): Step {
   const [from, to] = [formatTimeOfDay(window.from), formatTimeOfDay(window.to)];
   return {
     id: `window/${name}`,
@@ -21,6 +21,6 @@ export function waitForMaintenanceWindow({ name, after, window, clock, isBegun }
     machine: name,
     after,
     timeout: minutes(24 * 60),
-    check: async () => (isBegun() || isInWindow(window, clock.now()) ? done : blocked(`waiting until ${from}`)),
+    check: async () => (wasStarted() || isInWindow(window, clock.now()) ? done : blocked(`waiting until ${from}`)),
   };
 }

@@ -35,8 +35,8 @@ describe('batchesOf', () => {
   });
 
   it('resumes unfinished machines first, even before the canary', () => {
-    const begun = ['w-2', 'w-4'];
-    expect(waves({ begun, canary: 'w-1', workers: { count: 9 } })).toEqual([
+    const started = ['w-2', 'w-4'];
+    expect(waves({ begun: started, canary: 'w-1', workers: { count: 9 } })).toEqual([
       'w-2+w-4',
       'w-1',
       'cp-1',

@@ -26,7 +26,7 @@ export interface UpgradeDeps extends HealthDeps {
   readonly recordConfig: RecordConfig;
   readonly tell: (remark: string) => void;
   /** Whether a machine's upgrade was started and the node has not been returned to service since. */
-  readonly isBegun: (name: string) => boolean;
+  readonly wasStarted: (name: string) => boolean;
   readonly hasGoneBack: UpgradeMachineOptions['hasGoneBack'];
 }
 
@@ -44,13 +44,13 @@ export function upgradeDeps(rack: OpenRack): UpgradeDeps {
     journal,
     target: upgradeTarget(spec),
     find: machineFinder({ spec, ...watch }),
-    askEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
+    queryEtcd: (signal) => cluster.etcdCluster(controlPlanes, signal),
     clock: ports.clock,
     backup: backupDeps(rack),
     recordFailure: failureRecorder(rack),
     recordConfig: configRecorder(spec, rack),
     tell: (reason) => options.emit({ type: 'plan.doubted', reason }),
-    isBegun: (name) => isUpgradeInProgress(journal, name),
+    wasStarted: (name) => isUpgradeInProgress(journal, name),
     hasGoneBack: (name, observation) => hasGoneBack(journal, name, observation),
   };
 }

@@ -102,18 +102,18 @@ const [entry] = spec.machines;
 const gatesOf = ({
   kube,
   clock,
-  askEtcd,
+  queryEtcd,
   talos,
 }: {
   kube: UseKube;
   clock: VirtualClock;
-  askEtcd: UpgradeDeps['askEtcd'];
+  queryEtcd: UpgradeDeps['queryEtcd'];
   talos?: unknown;
 }) => {
   const deps = {
     spec,
     clock,
-    askEtcd,
+    queryEtcd,
     cluster: { kube, talos },
     claim: clusterLock({ kube, clock, own: 'us' }),
     target: { version: 'v1.13.9', image: '' },
@@ -146,7 +146,7 @@ async function blockingGates(when: Partial<World>): Promise<readonly string[]> {
     role === 'controlplane' ? [{ ...member, id: BigInt(at), hostname: name, ...(name === 'cp-3' ? etcd : {}) }] : [],
   );
   const talos = async () => ({ staticPods: [{ name: 'kube-system/kube-apiserver', problem: apiProblem }] });
-  const gates = gatesOf({ kube, clock, talos, askEtcd: async () => ({ members, problems: [], doubts: [] }) });
+  const gates = gatesOf({ kube, clock, talos, queryEtcd: async () => ({ members, problems: [], doubts: [] }) });
   const image = { extensions: ['drbd'] };
   const disks = observationOf(1).disks.concat(drbd.map((name) => ({ ...observationOf(1).disks[0]!, name })));
   const observation = { ...observationOf(1), mode: 'configured', image, disks } as unknown as TalosObservation;
@@ -165,15 +165,17 @@ describe('the gates before a machine goes down', () => {
   });
 
   it('each give a hint while they wait', () => {
-    const isNotAsked = () => Promise.reject(new Error('is not asked'));
-    const gates = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked });
+    const unexpectedCall = () => Promise.reject(new Error('is not asked'));
+    const gates = gatesOf({ kube: unexpectedCall, clock: new VirtualClock(), queryEtcd: unexpectedCall });
     const answers = gates.map((gate) => ({ gate, machine: 'cp-1', answer: wait('not yet') }));
     expect(groupGateResults(answers).filter(({ hint }) => hint === undefined)).toEqual([]);
   });
 
   it('each prevent at least one listed incident', () => {
-    const isNotAsked = () => Promise.reject(new Error('is not asked'));
-    const ids = gatesOf({ kube: isNotAsked, clock: new VirtualClock(), askEtcd: isNotAsked }).map(({ id }) => id);
+    const unexpectedCall = () => Promise.reject(new Error('is not asked'));
+    const ids = gatesOf({ kube: unexpectedCall, clock: new VirtualClock(), queryEtcd: unexpectedCall }).map(
+      ({ id }) => id,
+    );
     expect(ids.length).toBeGreaterThan(3);
     expect(ids.filter((id) => !incidents.some(({ gates }) => gates.includes(id)))).toEqual([]);
   });

@@ -61,11 +61,13 @@ const idsOf = (steps: readonly Step[]) => steps.map(({ id }) => id);
 /** The step that waits for the maintenance window, if `--window` is given. */
 export const windowSteps = (
   { name }: MachineSpec,
-  { clock, isBegun }: Pick<UpgradeDeps, 'clock' | 'isBegun'>,
+  { clock, wasStarted }: Pick<UpgradeDeps, 'clock' | 'wasStarted'>,
   { window }: Pick<UpgradePace, 'window'>,
   after: readonly string[],
 ): readonly Step[] =>
-  window === undefined ? [] : [waitForMaintenanceWindow({ name, after, window, clock, isBegun: () => isBegun(name) })];
+  window === undefined
+    ? []
+    : [waitForMaintenanceWindow({ name, after, window, clock, wasStarted: () => wasStarted(name) })];
 
 /** The step that requires a machine to stay healthy for the `--soak` time, if one is given. */
 export const soakSteps = (

@@ -25,16 +25,16 @@ function stepsFor(see: () => Partial<TalosObservation>, more: object = {}) {
     claim: { gate: { check: async () => pass } },
     target: { version: 'v1.13.9', image: '' },
     find: async () => observationOf(1, { mode: 'configured', stage: 'running', version: 'v1.13.8', ...see() }),
-    isBegun: () => true,
+    wasStarted: () => true,
     journal: { pastOf: () => never },
     recordFailure: async (_entry: unknown, why: string) => void failures.push(why),
     ...more,
   } as unknown as UpgradeDeps;
   const steps = upgradeStepsFor(entry, deps, defaultPolicy(), { after: [], beside: [entry.name] });
   const step = (kind: string) => steps.find(({ id }) => id === `${kind}/${entry.name}`)!;
-  const ask = (kind: string, gate: string) =>
+  const evaluate = (kind: string, gate: string) =>
     evaluateGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], {}, signal);
-  return { clock, frozen: failures, step, ask };
+  return { clock, frozen: failures, step, ask: evaluate };
 }
 
 describe.each(['mend', 'settle'])('the %s step, after the new version has responded', (kind) => {
@@ -61,13 +61,13 @@ describe.each(['mend', 'settle'])('the %s step, after the new version has respon
 
 describe('the upgrade steps of a machine', () => {
   it('report no fallback in a dry run for a machine that has not started', async () => {
-    const { step, frozen: failures } = stepsFor(() => ({ stage: 'booting' }), { isBegun: () => false });
+    const { step, frozen: failures } = stepsFor(() => ({ stage: 'booting' }), { wasStarted: () => false });
     expect([(await step('settle').check(never, signal)).kind, failures]).toEqual(['blocked', []]);
   });
 
   it('do not cordon a node that Talos reports as not ready', async () => {
-    const { ask } = stepsFor(() => ({ unmetConditions: ['time: time is not synced'] }));
-    expect(await ask('cordon', 'machine-well')).toEqual({
+    const { ask: evaluate } = stepsFor(() => ({ unmetConditions: ['time: time is not synced'] }));
+    expect(await evaluate('cordon', 'machine-well')).toEqual({
       kind: 'wait',
       reason: 'cp-1 is waiting for time: time is not synced',
     });
@@ -78,8 +78,8 @@ describe('the upgrade steps of a machine', () => {
   });
 
   it('do not uncordon a node whose default boot entry is not the running one', async () => {
-    const { ask } = stepsFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
-    expect(await ask('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
+    const { ask: evaluate } = stepsFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
+    expect(await evaluate('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
   });
 
   it.each([
@@ -105,7 +105,7 @@ describe('the upgrade steps of a machine', () => {
     }));
     const kube = {
       list: async () => (isWakeOnly ? [{ metadata: { name: 'linstor-controller' } }] : []),
-      askService: async () => [],
+      getFromService: async () => [],
       get: async () => undefined,
     };
     const { step } = stepsFor(() => ({}), {
@@ -113,7 +113,7 @@ describe('the upgrade steps of a machine', () => {
         talos: (_entry: unknown, use: (one: unknown) => unknown) => use(client),
         kube: (use: (one: unknown) => unknown) => use(kube),
       },
-      askEtcd: async () => ({ members, problems: [] }),
+      queryEtcd: async () => ({ members, problems: [] }),
     });
     const applied = step('upgrade').apply?.(
       { observation: { version: 'v1.13.8', disks: [] }, isWritten: false, memory: {} },

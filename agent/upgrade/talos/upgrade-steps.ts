@@ -34,7 +34,7 @@ export function upgradeStepsFor(
 ): readonly Step[] {
   const { name } = entry;
   const target = targetOf(deps, entry);
-  const { spec, cluster, find, clock, askEtcd, recordFailure, hasGoneBack, journal } = deps;
+  const { spec, cluster, find, clock, queryEtcd, recordFailure, hasGoneBack, journal } = deps;
   const { kube, talos } = cluster;
   const gates = [
     ...shutdownGates(entry, deps, policy, beside),
@@ -73,15 +73,15 @@ export function upgradeStepsFor(
     gates,
     lastGates,
     after: [],
-    markBegun: (observation, signal) => kube((client) => markUpgradeStarted(client, name, observation, signal)),
+    markStarted: (observation, signal) => kube((client) => markUpgradeStarted(client, name, observation, signal)),
   });
   const cordonGates = [machineHealthyGate(entry, deps), ...drainGates(beside, kube)];
   const down = takeNodeDown(entry, deps, { after, gates: cordonGates, steps: [upgrade] }).map((step) =>
     step.id === upgrade.id ? step : unlessUpgraded(step.id === cordonStepId(name) ? pullFirst(step) : step),
   );
-  const findUpgraded = findOnNewVersion({ entry, target, find, clock, recordFailure }, deps.isBegun);
+  const findUpgraded = findOnNewVersion({ entry, target, find, clock, recordFailure }, deps.wasStarted);
   const adapt = adaptConfig(entry, deps, { find: findUpgraded, after: [upgrade.id] });
-  const settle = waitHealthy(entry, { spec, cluster, askEtcd, clock, find: findUpgraded }, { after: [adapt.id] });
+  const settle = waitHealthy(entry, { spec, cluster, queryEtcd, clock, find: findUpgraded }, { after: [adapt.id] });
   const uncordon = withGate(nextBootGate(entry, deps), uncordonNode(name, kube, [settle.id], { isRepaired: true }));
   return [...down, adapt, settle, uncordon, ...checkVolumesAfterReboot(name, { spec, kube }, [uncordon.id])];
 }

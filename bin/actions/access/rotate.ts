@@ -12,14 +12,14 @@ export interface RotateFlags extends Omit<ResetFlags, 'dead'> {
 }
 
 export const rotate = (path: string, which: string, flags: RotateFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, async (options, ask) => {
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, async (options, prompt) => {
     if (flags.despiteClock !== true) await ensureClockSynchronized(world.host);
     return runRotate(
       {
         ...options,
         authority: which === 'talos' ? 'osCa' : 'kubernetesCa',
         gateOverrides: new Map(flags.override),
-        approval: { yes: flags.yes, confirm: [], ask },
+        approval: { yes: flags.yes, confirm: [], ask: prompt },
         answerTimeout: flags.wait ?? minutes(5),
       },
       world,

@@ -70,9 +70,9 @@ function listingOf(
   const here = new Set(backups.map(({ path }) => basename(path)));
   const items = backups.map(({ path, takenAt, content }): ListedBackup => {
     const copy = copies.find(({ name }) => name === basename(path))?.path;
-    const isWhole = !(content instanceof Fault);
+    const isIntact = !(content instanceof Fault);
     return {
-      ...{ path, takenAt, isWhole, ...(copy === undefined ? {} : { copy }) },
+      ...{ path, takenAt, isWhole: isIntact, ...(copy === undefined ? {} : { copy }) },
       ...(content instanceof Fault ? { fault: viewOf(content) } : content),
     };
   });
@@ -97,7 +97,7 @@ function listingOf(
 }
 
 /** A backup that cannot be decrypted may still be intact: it could be encrypted to another identity. */
-function hashStatus({ isWhole, fault }: ListedBackup): string {
-  if (isWhole === true) return 'valid';
+function hashStatus({ isWhole: isIntact, fault }: ListedBackup): string {
+  if (isIntact === true) return 'valid';
   return fault?.code === 'cluster/etcd-snapshot-damaged' ? 'MISMATCH' : 'not verified';
 }

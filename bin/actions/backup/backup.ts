@@ -45,7 +45,7 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
           ...{ rack: spec.name, backup, folder, signal: interrupt.signal },
           keep: retentionFromFlags(flags) ?? (flags.to === undefined ? fromFile : {}),
           openBucket: () => rackBucket({ ...place, spec }, world),
-          ...{ keepCopies: fromFile, stateDirectory: place.stateDirectory },
+          ...{ bucketRetention: fromFile, stateDirectory: place.stateDirectory },
           tell: (what, path) => printNotice(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
         },
         world,

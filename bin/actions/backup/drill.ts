@@ -22,8 +22,8 @@ export const drill = (rackPath: string, flags: DrillFlags, world: World): Promis
     try {
       const folder = backupFolderOf(place, flags.from, world);
       const identities = await readIdentities(identityPath, world.files);
-      const asked = { rack: place.rackFile.spec.name, folder, stateDirectory, identities, signal: interrupt.signal };
-      printLines(world, describe(await drillRestore(asked, world)));
+      const request = { rack: place.rackFile.spec.name, folder, stateDirectory, identities, signal: interrupt.signal };
+      printLines(world, describe(await drillRestore(request, world)));
       return 0;
     } catch (thrown) {
       if (!interrupt.signal.aborted) throw thrown;

@@ -68,11 +68,11 @@ async function printTimelines(
     out.write(await renderDocument(document, output));
     return;
   }
-  const look = plainStyleOf({ env });
+  const style = plainStyleOf({ env });
   const text = timelines
     .map((one) =>
       describe(one, now)
-        .map((line) => `${printable(line, look)}\n`)
+        .map((line) => `${printable(line, style)}\n`)
         .join(''),
     )
     .join('\n');

@@ -48,12 +48,12 @@ const imageMissing = defineFault<{ path: string; url: string }>('bin/image-missi
   remedy: ({ url }) => `Download ${url}, or pass the path of an existing image with --uki.`,
 });
 
-/** Discovers machines and writes a rack file. With `keep`, the machines are passed to it and no file is written. */
+/** Discovers machines and writes a rack file. With `save`, the machines are passed to it and no file is written. */
 export function discover(
   path: string,
   flags: DiscoverFlags,
   { world, typed }: Cli,
-  keep?: (machines: readonly Machine[]) => Promise<void>,
+  save?: (machines: readonly Machine[]) => Promise<void>,
 ): Promise<ExitCode> {
   const rackFilePath = resolve(world.workingDirectory, path);
   const place = async () => {
@@ -63,7 +63,7 @@ export function discover(
   return runRackCommand({ path: place, flags, command: typed, readOnly: true }, world, (options) => {
     const starter = starterDefaults(rackFilePath, flags, options);
     const span = flags.for === undefined ? {} : { span: flags.for };
-    return runDiscover({ ...options, ...span, rackFilePath, rackFileName: path, starter, keep }, world);
+    return runDiscover({ ...options, ...span, rackFilePath, rackFileName: path, starter, keep: save }, world);
   });
 }
 

@@ -37,7 +37,7 @@ const noInterface = defineFault('bin/no-interface', {
 });
 
 /** EDK2 collects offers for about 3.5 s. A DHCP server that pings an address before offering it uses some of that. */
-const patience = seconds(4);
+const waitTimeout = seconds(4);
 
 export const doctorBoot = (rackPath: string | undefined, flags: DoctorFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
@@ -52,14 +52,14 @@ export const doctorBoot = (rackPath: string | undefined, flags: DoctorFlags, wor
       { spec, link, stateDirectory, directory: place?.directory ?? '.', cacheDirectory: assetCacheOf(world.env) },
       world,
     );
-    const asked = await probeDhcp(link?.ipv4[0]?.address, world);
+    const probe = await probeDhcp(link?.ipv4[0]?.address, world);
     const findings = [
-      ...asked.findings,
-      ...evaluateProbe(asked.answers, ours, spec?.boot.dhcp),
+      ...probe.findings,
+      ...evaluateProbe(probe.answers, ours, spec?.boot.dhcp),
       ...evaluateHost(facts),
     ];
     await printDiagnosis(
-      { answers: asked.answers ?? [], findings, host: await world.host.systemInfo() },
+      { answers: probe.answers ?? [], findings, host: await world.host.systemInfo() },
       flags.output,
       world,
     );
@@ -78,13 +78,13 @@ async function probeDhcp(
 ): Promise<{ readonly answers?: readonly ServerReply[]; readonly findings: readonly Finding[] }> {
   if (address === undefined) return { findings: [] };
   try {
-    return { answers: await probeDhcpServers({ ...world, address, patience }), findings: [] };
+    return { answers: await probeDhcpServers({ ...world, address, waitTimeout }), findings: [] };
   } catch (thrown) {
     if (!(thrown instanceof Fault)) throw thrown;
-    const { message: says, remedy } = thrown;
+    const { message, remedy } = thrown;
     return {
       findings: [
-        { id: 'boot/dhcp-server', verdict: 'unknown', says: `Cannot probe for DHCP servers: ${says}`, remedy },
+        { id: 'boot/dhcp-server', verdict: 'unknown', says: `Cannot probe for DHCP servers: ${message}`, remedy },
       ],
     };
   }
@@ -95,7 +95,7 @@ async function printDiagnosis(
   output: DoctorFlags['output'],
   { out, env }: World,
 ): Promise<void> {
-  const look = plainStyleOf({ env });
+  const style = plainStyleOf({ env });
   const rows = answers.map((one) => ({ ...parseReply(one), askedAs: one.asker.name, firmware: describeReply(one) }));
   const document = { apiVersion: 'rackwright.dev/v1alpha1', kind: 'BootDiagnosis', host, answers: rows, findings };
   if (output === 'json' || output === 'yaml') out.write(await renderDocument(document, output));
@@ -109,11 +109,11 @@ async function printDiagnosis(
     ]);
     if (cells.length > 0) {
       const head = ['SERVER', 'CLIENT TYPE', 'ADDRESS', 'BOOT FILE', 'FIRMWARE BEHAVIOR'];
-      out.write(`${renderTable(head, cells, look).join('\n')}\n\n`);
+      out.write(`${renderTable(head, cells, style).join('\n')}\n\n`);
     }
-    const lines = findings.map(({ id, verdict, says }) => [verdict, id, says]);
-    out.write(`${renderTable(['STATUS', 'CHECK', 'MESSAGE'], lines, look).join('\n')}\n`);
+    const lines = findings.map(({ id, verdict, says: message }) => [verdict, id, message]);
+    out.write(`${renderTable(['STATUS', 'CHECK', 'MESSAGE'], lines, style).join('\n')}\n`);
     const remedies = findings.flatMap(({ id, remedy }) => (remedy === undefined ? [] : [[id, remedy]]));
-    if (remedies.length > 0) out.write(`\n${renderTable(['CHECK', 'REMEDY'], remedies, look).join('\n')}\n`);
+    if (remedies.length > 0) out.write(`\n${renderTable(['CHECK', 'REMEDY'], remedies, style).join('\n')}\n`);
   }
 }

@@ -47,7 +47,7 @@ async function requestNetboot(path: string, machine: string, flags: NetbootFlags
       return 0;
     }
     const once = new NetbootOnce(journal);
-    if (once.isAsked(machine)) {
+    if (once.isRequested(machine)) {
       printLines(world, [`A network boot is already pending for ${machine}.`]);
       return 0;
     }

@@ -32,7 +32,7 @@ export const getMachines = (path: string | undefined, flags: GetFlags, world: Wo
 
 /** Renders the list in parts, so that `--watch` can reprint only those that changed. */
 async function render(list: MachineListReport, { output, watch }: GetFlags, world: World): Promise<readonly string[]> {
-  const look = plainStyleOf(world);
+  const style = plainStyleOf(world);
   switch (output) {
     case 'json':
       return watch
@@ -47,13 +47,13 @@ async function render(list: MachineListReport, { output, watch }: GetFlags, worl
     case 'table':
     case 'wide': {
       for (const { address, reason } of list.unidentified) {
-        world.err.write(`${printable(`${address}: ${reason}`, look)}\n`);
+        world.err.write(`${printable(`${address}: ${reason}`, style)}\n`);
       }
       if (list.items.length === 0) {
         world.err.write('No machines found. Boot one, or search with --address or --scan.\n');
         return [];
       }
-      return renderMachineTable(list.items, { ...look, isWide: output === 'wide' });
+      return renderMachineTable(list.items, { ...style, isWide: output === 'wide' });
     }
   }
 }

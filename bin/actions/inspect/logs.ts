@@ -25,11 +25,11 @@ export const logs = (machine: string, path: string, flags: LogsFlags, world: Wor
     const { service, follow, tail } = flags;
     // The kernel log has no server-side tail, so `--tail` is applied here. A negative value means all lines.
     const last = service === undefined && !follow ? tail : -1;
-    const kept: string[] = [];
-    const onLine = (line: string) => (last < 0 ? printLines(world, [line]) : void kept.push(line));
+    const retained: string[] = [];
+    const onLine = (line: string) => (last < 0 ? printLines(world, [line]) : void retained.push(line));
     try {
       await readLog(machine, path, { ...flags, onLine, signal: interrupt.signal }, world);
-      printLines(world, kept.slice(Math.max(0, kept.length - last)));
+      printLines(world, retained.slice(Math.max(0, retained.length - last)));
     } catch (thrown) {
       // An interrupt is not an error.
       if (!interrupt.signal.aborted) throw thrown;

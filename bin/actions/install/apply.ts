@@ -29,7 +29,7 @@ export async function apply(
       rackFile ?? locateRackFile(file.rackFile, { planFile, workingDirectory: world.workingDirectory }, world.files)
     );
   };
-  return runRackCommand({ path: rackFileOf, flags, command: typed, readOnly: false }, world, (options, ask) => {
+  return runRackCommand({ path: rackFileOf, flags, command: typed, readOnly: false }, world, (options, prompt) => {
     if (file === undefined) throw new Error('the plan file must be read before the rack is opened');
     if (file.kind === 'UpgradePlan') {
       // The stored flags were validated when the plan was written, and the file is unchanged since.
@@ -37,7 +37,7 @@ export async function apply(
       return runUpgrade(
         {
           ...options,
-          ...upgradeOptionsFromFlags(planned, ask),
+          ...upgradeOptionsFromFlags(planned, prompt),
           ...enforceSavedPlan(planFile, file, options, world.files),
         },
         world,
@@ -46,7 +46,7 @@ export async function apply(
     return runApply(
       {
         ...options,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
         file,
         planFile,

@@ -15,11 +15,11 @@ export interface UpFlags extends RackFlags {
 }
 
 export const up = (path: string, flags: UpFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runUp(
       {
         ...options,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
         overrides: flags.override ?? [],
       },

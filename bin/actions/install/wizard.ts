@@ -49,48 +49,48 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     if (world.input.isTTY !== true) throw wizardNeedsTerminal({ name: flags.interface });
     const file = await newRackFile(path, world);
     const place = await provisionalRack(flags, world);
-    const { say, ask } = openDialogue(world);
+    const { say: print, ask } = openDialogue(world);
     const draft = parseDraft(
       await files.readText(`${file}.draft`),
       flags.interface,
       await readSeenMachines([place.stateDirectory], files),
     );
-    if (draft !== undefined) say(`Resuming from the saved draft. To start over, delete ${path}.draft.`);
-    const machines = draft?.machines ?? (await findMachines(path, flags, cli, say));
+    if (draft !== undefined) print(`Resuming from the saved draft. To start over, delete ${path}.draft.`);
+    const machines = draft?.machines ?? (await findMachines(path, flags, cli, print));
     if (typeof machines === 'number') return machines;
-    const keep = (answers: object) =>
+    const save = (answers: object) =>
       files.writeAtomically(
         `${file}.draft`,
         JSON.stringify({ interface: flags.interface, machines: machines.map(({ id }) => id), answers }),
         0o644,
       );
     const answers = draft?.answers ?? {};
-    await keep(answers);
+    await save(answers);
 
     const own = world.network.interfaces().find(({ name }) => name === flags.interface)?.ipv4[0]?.address ?? '';
     const interrupt = new AbortController();
     const removeHandler = world.onInterrupt(() => interrupt.abort());
     const interview = promptRack({ ...starterDefaults(file, flags, place), machines }, own);
     const starter = await runWizard(interview, answers, {
-      say,
-      keep,
+      say: print,
+      keep: save,
       ask: (prompt) => ask(prompt, interrupt.signal),
     }).finally(removeHandler);
-    say('');
+    print('');
     if (starter === undefined) {
-      say(`Your answers are saved. To resume, run: ${cli.typed}`);
+      print(`Your answers are saved. To resume, run: ${cli.typed}`);
       return 130;
     }
     const text = renderStarter(starter);
     await files.writeAtomically(await newRackFile(path, world), text, 0o644);
     await world.largeFiles.remove(`${file}.draft`);
-    say(`Wrote ${path}. No machine was changed.`);
+    print(`Wrote ${path}. No machine was changed.`);
     parseRackFile(path, text);
     if ((await files.mode(join(dirname(file), 'flux-install.yaml'))) === undefined)
-      say(
+      print(
         'Save install.yaml from a Flux release next to it as flux-install.yaml: https://github.com/fluxcd/flux2/releases',
       );
-    say(`Next, run rackwright up ${path} (or press i in the TUI). It shows the plan and prompts before writing.`);
+    print(`Next, run rackwright up ${path} (or press i in the TUI). It shows the plan and prompts before writing.`);
     return 0;
   });
 
@@ -99,17 +99,17 @@ async function findMachines(
   path: string,
   flags: DiscoverFlags,
   cli: Cli,
-  say: (line: string) => void,
+  print: (line: string) => void,
 ): Promise<readonly Machine[] | ExitCode> {
-  say(
+  print(
     'Set the machines to boot from the network and power them on. They will run Talos in memory; no disk is written.',
   );
-  say('Press Ctrl-C when all machines have been found to continue to the questions.');
+  print('Press Ctrl-C when all machines have been found to continue to the questions.');
   const discovered: Machine[] = [];
   const code = await discover(path, flags, cli, async (machines) => void discovered.push(...machines));
   if (code !== 0) return code;
   for (const { id } of discovered.filter((one) => !isInstallable(one)))
-    say(`Skipping ${id}: it reports no disk with a serial number or WWID. Add it later with rackwright node accept.`);
+    print(`Skipping ${id}: it reports no disk with a serial number or WWID. Add it later with rackwright node accept.`);
   const machines = discovered.filter(isInstallable).toSorted((one, other) => (one.id < other.id ? -1 : 1));
   return machines.length === 0 ? 2 : machines;
 }

@@ -14,13 +14,13 @@ export interface NodeAddFlags extends RackFlags {
 }
 
 /** Maps the flags to the options for adding machines. */
-export const addOptionsFromFlags = (flags: NodeAddFlags, ask: ApprovalPrompt) => ({
-  approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+export const addOptionsFromFlags = (flags: NodeAddFlags, prompt: ApprovalPrompt) => ({
+  approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
   overrides: flags.override ?? [],
   discoveryTimeout: flags.wait ?? discoveryTimeout,
 });
 
 export const nodeAdd = (path: string, flags: NodeAddFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runNodeAdd({ ...options, ...addOptionsFromFlags(flags, ask) }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
+    runNodeAdd({ ...options, ...addOptionsFromFlags(flags, prompt) }, world),
   );

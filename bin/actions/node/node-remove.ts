@@ -10,6 +10,6 @@ export const nodeRemove = (
   flags: NodeAddFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runRemove({ ...options, ...addOptionsFromFlags(flags, ask), machine }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
+    runRemove({ ...options, ...addOptionsFromFlags(flags, prompt), machine }, world),
   );

@@ -10,6 +10,6 @@ export const nodeReplace = (
   flags: NodeAddFlags & { readonly keepStorage?: boolean },
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runReplace({ ...options, ...addOptionsFromFlags(flags, ask), machine, keepsStorage: flags.keepStorage }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
+    runReplace({ ...options, ...addOptionsFromFlags(flags, prompt), machine, keepsStorage: flags.keepStorage }, world),
   );

@@ -9,9 +9,9 @@ export const recover = (
   flags: NodeAddFlags & { readonly case?: string; readonly offlineVolumes?: string },
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runRecover(
-      { ...options, ...addOptionsFromFlags(flags, ask), kind: flags.case, offlineBecause: flags.offlineVolumes },
+      { ...options, ...addOptionsFromFlags(flags, prompt), kind: flags.case, offlineBecause: flags.offlineVolumes },
       world,
     ),
   );

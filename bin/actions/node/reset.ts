@@ -15,13 +15,13 @@ export interface ResetFlags extends RackFlags {
 }
 
 export const reset = (path: string, machine: string, flags: ResetFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     (flags.dead ? runRemoveDead : runReset)(
       {
         ...options,
         machine,
         offlineBecause: flags.offlineVolumes,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
       },
       world,

@@ -13,12 +13,12 @@ export interface WipeFlags extends RackFlags {
 }
 
 export const wipe = (path: string, machine: string, flags: WipeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runWipe(
       {
         ...options,
         machine,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
       },
       world,

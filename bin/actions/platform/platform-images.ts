@@ -34,11 +34,11 @@ export const platformImages = (path: string, { output, resolve }: ImagesFlags, w
     return 0;
   });
 
-async function withDigest(one: Artifact, spec: RackSpec, { askHttp, openHttp }: World): Promise<Artifact> {
+async function withDigest(one: Artifact, spec: RackSpec, { fetchHttp, openHttp }: World): Promise<Artifact> {
   if (one.digest !== undefined) return one;
   const now = await resolveDigest(
     { ...one, from: one.reference },
-    { spec, askHttp, openHttp },
+    { spec, fetchHttp, openHttp },
     new AbortController().signal,
   );
   return 'why' in now ? one : { ...one, digest: now.digest };

@@ -18,10 +18,10 @@ export const platformPin = (path: string, { trust }: PinFlags, world: World): Pr
     const { spec, directory, artifacts } = await readArtifacts(path, world);
     const charts = spec.platform?.source?.charts;
     const login = charts === undefined ? undefined : await registryLogin(charts, world);
-    const site = { spec, login, askHttp: world.askHttp, openHttp: world.openHttp };
+    const deps = { spec, login, fetchHttp: world.fetchHttp, openHttp: world.openHttp };
     const { pins, unanswered, trusted } = await pinArtifacts(
       { artifacts, isTrusted: trust },
-      site,
+      deps,
       new AbortController().signal,
     );
     const named = spec.platform?.pins?.file;

@@ -11,20 +11,20 @@ export interface PowerFlags extends RackFlags {
 }
 
 export const power = (
-  wish: PowerRequest,
+  request: PowerRequest,
   machines: readonly string[],
   path: string,
   flags: PowerFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runPower(
       {
         ...options,
         machines,
-        wish,
+        wish: request,
         offlineBecause: flags.offlineVolumes,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
       },
       world,
     ),

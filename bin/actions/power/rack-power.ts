@@ -11,17 +11,17 @@ export interface RackPowerFlags extends RackFlags {
 }
 
 export const rackPower = (
-  wish: 'on' | 'off',
+  direction: 'on' | 'off',
   path: string,
   flags: RackPowerFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runRackPower(
       {
         ...options,
-        ...{ wish, gateOverrides: new Map(flags.override) },
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        ...{ wish: direction, gateOverrides: new Map(flags.override) },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
       },
       world,
     ),

@@ -12,12 +12,12 @@ export interface StorageApplyFlags extends RackFlags {
 }
 
 export const storageApply = (path: string, flags: StorageApplyFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runStorageApply(
       {
         ...options,
         only: flags.machine ?? [],
-        approval: { yes: flags.yes, confirm: [], ask },
+        approval: { yes: flags.yes, confirm: [], ask: prompt },
         answerTimeout: flags.wait ?? minutes(5),
       },
       world,

@@ -7,7 +7,7 @@ import type { StorageWipeFlags } from './storage-wipe.ts';
 export interface StorageRepairFlags extends Omit<StorageWipeFlags, 'machine'>, Omit<StorageRepair, 'approval'> {}
 
 export const storageRepair = (path: string, flags: StorageRepairFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) => {
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) => {
     const { discard, giveUp, yes, confirm = [] } = flags;
-    return runStorageRepair({ ...options, discard, giveUp, approval: { yes, confirm, ask } }, world);
+    return runStorageRepair({ ...options, discard, giveUp, approval: { yes, confirm, ask: prompt } }, world);
   });

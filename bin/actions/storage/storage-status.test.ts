@@ -36,7 +36,7 @@ describe('rackwright storage status', () => {
     const exitCode = await storageStatus('rack.yaml', { output: 'table' }, world);
     return { exitCode, ...world.said };
   };
-  const linstorSays = (resources: string, nodes = 'nodes-online') =>
+  const linstorReports = (resources: string, nodes = 'nodes-online') =>
     object('ConfigMap', {
       data: {
         'v1.nodes': JSON.stringify(linstorAnswer(nodes)),
@@ -72,26 +72,26 @@ describe('rackwright storage status', () => {
     });
     await object('Service', { spec: { ports: [{ port: 3370 }] } });
     expect(await run()).toMatchObject({ exitCode: 1, err: expect.stringContaining('no endpoints') as string });
-    await linstorSays('view-resources-fresh', 'nodes-empty');
+    await linstorReports('view-resources-fresh', 'nodes-empty');
     expect(await run()).toMatchObject({ exitCode: 1, out: '' });
   });
 
   it('shows in the TUI immediately, with the resync rate from the second poll on', async () => {
     await object('Service', { spec: { ports: [{ port: 3370 }] } });
-    await linstorSays('view-resources-syncing');
-    const look = async (isFirst: boolean) =>
+    await linstorReports('view-resources-syncing');
+    const readStatus = async (isFirst: boolean) =>
       JSON.stringify(
         await readPart({ part: 'storage', chosen: { rackFile: 'rack.yaml' }, isRackBusy: false, isFirst }, world),
       );
-    expect(await look(true)).toMatch(/SyncTarget\([\d.]+%\)"/);
+    expect(await readStatus(true)).toMatch(/SyncTarget\([\d.]+%\)"/);
     expect(world.clock.monotonic()).toBe(0);
-    expect(await look(false)).toContain('%), stalled');
+    expect(await readStatus(false)).toContain('%), stalled');
   });
 
   it('exits with 0 when healthy, and with 2 and the worst first when replicas are disconnected', async () => {
-    await linstorSays('view-resources-2-plus-tiebreaker');
+    await linstorReports('view-resources-2-plus-tiebreaker');
     expect(await run()).toMatchObject({ exitCode: 0, err: '' });
-    await linstorSays('view-resources-disconnected');
+    await linstorReports('view-resources-disconnected');
     world.said.out = '';
     const { exitCode, out } = await run();
     expect(exitCode).toBe(2);

@@ -10,12 +10,12 @@ export interface StorageWipeFlags extends StorageApplyFlags {
 }
 
 export const storageWipe = (path: string, flags: StorageWipeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runStorageWipe(
       {
         ...options,
         only: flags.machine ?? [],
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
         answerTimeout: flags.wait ?? minutes(10),
       },
       world,

@@ -31,7 +31,7 @@ const noActiveRun = defineFault<{ rack: string }>('bin/nobody-works', {
  */
 export const controlRun = (
   path: string,
-  order: ControlRequest['order'],
+  request: ControlRequest['order'],
   flags: ControlFlags,
   world: World,
 ): Promise<ExitCode> =>
@@ -41,23 +41,23 @@ export const controlRun = (
     const { files } = world;
     const pid = await world.writerOf(stateDirectory);
     const { paused, locked } = controlStateOf(await readControlRequests(stateDirectory, files));
-    if (order === 'abort' && pid === undefined) throw noActiveRun({ rack: rackFile.spec.name });
+    if (request === 'abort' && pid === undefined) throw noActiveRun({ rack: rackFile.spec.name });
     // A locked machine may have been removed from the rack file since, and must still be unlockable.
-    if (order === 'lock' || (order === 'unlock' && !locked.has(machine))) ensureMachine(rackFile.spec, machine);
-    const isNoOp = (order === 'resume' && paused === undefined) || (order === 'unlock' && !locked.has(machine));
+    if (request === 'lock' || (request === 'unlock' && !locked.has(machine))) ensureMachine(rackFile.spec, machine);
+    const isNoOp = (request === 'resume' && paused === undefined) || (request === 'unlock' && !locked.has(machine));
     if (!isNoOp) {
       await files.makeDirectory(stateDirectory, 0o700);
-      await issueControlRequest(stateDirectory, buildRequest(order, machine, reason), world);
+      await issueControlRequest(stateDirectory, buildRequest(request, machine, reason), world);
     }
     const runName = pid === undefined ? 'The next run' : `The active run (pid ${pid})`;
-    printLines(world, [isNoOp ? unchanged[order] : confirmations[order](runName, machine)]);
+    printLines(world, [isNoOp ? unchanged[request] : confirmations[request](runName, machine)]);
     return 0;
   });
 
-function buildRequest(order: ControlRequest['order'], machine: string, reason: string | undefined): ControlRequest {
-  if (order === 'lock') return { order, machine, reason: reason ?? '' };
-  if (order === 'unlock') return { order, machine };
-  return order === 'pause' && reason !== undefined ? { order, reason } : { order };
+function buildRequest(request: ControlRequest['order'], machine: string, reason: string | undefined): ControlRequest {
+  if (request === 'lock') return { order: request, machine, reason: reason ?? '' };
+  if (request === 'unlock') return { order: request, machine };
+  return request === 'pause' && reason !== undefined ? { order: request, reason } : { order: request };
 }
 
 const unchanged = {

@@ -24,13 +24,13 @@ const invocationFlags: ReadonlySet<string> = new Set([
 ]);
 
 export const planUpgrade = (path: string, flags: PlanUpgradeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: true }, world, (options, ask) => {
+  runRackCommand({ path, flags, command: typed, readOnly: true }, world, (options, prompt) => {
     const rackFilePath = resolve(world.workingDirectory, path);
     const planFile =
       flags.out === undefined
         ? join(dirname(rackFilePath), `${options.rackFile.spec.name}.plan.json`)
         : resolve(world.workingDirectory, flags.out);
-    const kept = Object.fromEntries(Object.entries(flags).filter(([name]) => !invocationFlags.has(name)));
-    const judge = savePlans({ path: planFile, rackFilePath, flags: kept }, options, world);
-    return runUpgrade({ ...options, ...upgradeOptionsFromFlags(flags, ask), ...judge }, world);
+    const remaining = Object.fromEntries(Object.entries(flags).filter(([name]) => !invocationFlags.has(name)));
+    const evaluate = savePlans({ path: planFile, rackFilePath, flags: remaining }, options, world);
+    return runUpgrade({ ...options, ...upgradeOptionsFromFlags(flags, prompt), ...evaluate }, world);
   });

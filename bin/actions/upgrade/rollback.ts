@@ -18,7 +18,7 @@ export const rollback = (
   flags: RollbackFlags,
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runRollback(
       {
         ...options,
@@ -27,7 +27,7 @@ export const rollback = (
         gateOverrides: new Map(flags.override),
         outageBecause: flags.outage,
         offlineBecause: flags.offlineVolumes,
-        approval: { yes: flags.yes, confirm: [], ask },
+        approval: { yes: flags.yes, confirm: [], ask: prompt },
         answerTimeout: flags.wait ?? minutes(5),
       },
       world,

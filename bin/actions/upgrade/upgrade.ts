@@ -26,12 +26,12 @@ export interface UpgradeFlags extends RackFlags {
 }
 
 export const upgrade = (path: string, flags: UpgradeFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
-    runUpgrade({ ...options, ...upgradeOptionsFromFlags(flags, ask) }, world),
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
+    runUpgrade({ ...options, ...upgradeOptionsFromFlags(flags, prompt) }, world),
   );
 
 /** Maps upgrade flags, from the command line or a plan file, to upgrade options. */
-export const upgradeOptionsFromFlags = (flags: UpgradeFlags, ask: ApprovalPrompt) => ({
+export const upgradeOptionsFromFlags = (flags: UpgradeFlags, prompt: ApprovalPrompt) => ({
   only: flags.machine ?? [],
   parts: flags.only === undefined ? upgradeParts : [flags.only],
   gateOverrides: new Map(flags.override),
@@ -47,6 +47,6 @@ export const upgradeOptionsFromFlags = (flags: UpgradeFlags, ask: ApprovalPrompt
   through: flags.through,
   overwriteBecause: flags.overwriteEdits,
   deprecatedBecause: flags.deprecatedApis,
-  approval: { yes: flags.yes, confirm: [], ask },
+  approval: { yes: flags.yes, confirm: [], ask: prompt },
   answerTimeout: flags.wait ?? minutes(5),
 });

@@ -30,8 +30,8 @@ describe('offline credential commands', () => {
 
   it('import cluster secrets encrypted, and export them unchanged', async () => {
     expect(await run('secrets', 'import', 'rack.yaml', 'secrets.yaml')).toMatchObject({ exitCode: 0 });
-    const sealed = [...files.contents.keys()].find((path) => path.endsWith('secrets.age'));
-    expect(await files.readText(sealed ?? '')).toContain('BEGIN AGE ENCRYPTED FILE');
+    const encryptedPath = [...files.contents.keys()].find((path) => path.endsWith('secrets.age'));
+    expect(await files.readText(encryptedPath ?? '')).toContain('BEGIN AGE ENCRYPTED FILE');
     expect(await run('secrets', 'export', 'rack.yaml', 'again.yaml')).toMatchObject({ exitCode: 0 });
     expect(await files.readText('/work/again.yaml')).toBe(await files.readText('/work/secrets.yaml'));
     expect(files.contents.get('/work/again.yaml')?.mode).toBe(0o600);

@@ -6,7 +6,7 @@ import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { runCli } from '../../run-cli.ts';
 
 const mac = '52:54:00:00:00:01' as MacAddress;
-const asked = (at: string): Event & { at: string } => ({
+const requestEvent = (at: string): Event & { at: string } => ({
   at: `2025-12-31T23:59:${at}Z`,
   type: 'boot.asked',
   mac,
@@ -40,9 +40,9 @@ describe('rackwright boot trace', () => {
 
   it('prints each boot event and the likely cause of a stall', async () => {
     const events = [
-      asked('00'),
-      { ...asked('00'), type: 'boot.decided', machine: 'cp-1', decision: 'uki-tftp' },
-      asked('04'),
+      requestEvent('00'),
+      { ...requestEvent('00'), type: 'boot.decided', machine: 'cp-1', decision: 'uki-tftp' },
+      requestEvent('04'),
     ];
     const log = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     await world.files.writeAtomically('/state/events.jsonl', `half a line\n${log}`, 0o600);

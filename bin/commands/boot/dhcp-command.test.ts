@@ -95,9 +95,9 @@ describe('rackwright dhcp print', () => {
     ['an invalid address', ['--for', 'kea', '--server', 'me'], 'must be an IPv4 address'],
     ['an unsupported architecture', ['--for', 'kea', '--arch', 'z80'], 'must be amd64'],
     ['a missing rack file', ['--for', 'kea', 'no.yaml'], 'no.yaml'],
-  ])('refuses %s with exit code 4', async (_, argv, says) => {
+  ])('refuses %s with exit code 4', async (_, argv, message) => {
     const { exitCode, out, err } = await run(...argv);
     expect([exitCode, out]).toEqual([4, '']);
-    expect(err).toContain(says);
+    expect(err).toContain(message);
   });
 });

@@ -12,7 +12,7 @@ const netboot = async (...args: string[]) => {
   const exitCode = await runCli(['netboot', 'once', 'rack.yaml', ...args, '--state', '/state'], world);
   return { exitCode, ...world.said };
 };
-const timesAsked = async () =>
+const requestCount = async () =>
   ((await world.files.readText(journalPath)) ?? '').match(/"netboot\.asked"/g)?.length ?? 0;
 
 beforeEach(async () => {
@@ -24,10 +24,10 @@ it('records one network boot request for an installed machine', async () => {
   const journal = await Journal.open(journalPath, world);
   await journal.append({ type: 'step.confirmed', step: 'install/cp-1' });
   expect(await netboot('cp-1', '--dry-run')).toMatchObject({ exitCode: 2 });
-  expect(await timesAsked()).toBe(0);
+  expect(await requestCount()).toBe(0);
   expect((await netboot('cp-1')).out).toContain('cp-1 will boot Talos from the network on its next boot request');
   expect((await netboot('cp-1')).out).toContain('already');
-  expect(await timesAsked()).toBe(1);
+  expect(await requestCount()).toBe(1);
 });
 
 it('changes nothing for a machine that is not installed', async () => {
@@ -35,7 +35,7 @@ it('changes nothing for a machine that is not installed', async () => {
     exitCode: 0,
     out: expect.stringContaining('is not installed') as string,
   });
-  expect(await timesAsked()).toBe(0);
+  expect(await requestCount()).toBe(0);
 });
 
 it('refuses a machine that was removed while unreachable', async () => {
@@ -45,7 +45,7 @@ it('refuses a machine that was removed while unreachable', async () => {
     exitCode: 3,
     err: expect.stringContaining('wipe its disk, then rackwright node release') as string,
   });
-  expect(await timesAsked()).toBe(0);
+  expect(await requestCount()).toBe(0);
 });
 
 it('refuses an unknown machine', async () => {

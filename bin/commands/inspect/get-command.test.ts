@@ -9,15 +9,15 @@ const home = '/home/.local/state/rackwright';
 
 describe('rackwright get racks', () => {
   let world: World;
-  let said: CliWorld['said'];
+  let output: CliWorld['said'];
   const run = async (...argv: string[]) => {
-    Object.assign(said, { out: '', err: '' });
-    return { exitCode: await runCli(['get', 'racks', ...argv], world), ...said };
+    Object.assign(output, { out: '', err: '' });
+    return { exitCode: await runCli(['get', 'racks', ...argv], world), ...output };
   };
 
   beforeEach(() => {
     const cli = new CliWorld();
-    ({ said } = cli);
+    ({ said: output } = cli);
     world = Object.assign(cli, { writerOf: async (folder: string) => (folder.endsWith('/lab') ? 4711 : undefined) });
   });
 

@@ -14,20 +14,20 @@ const journalPath = '/state/journal.jsonl';
 describe('the journal and watch commands', () => {
   let world: World;
   let files: MemoryFiles;
-  let said: CliWorld['said'];
+  let output: CliWorld['said'];
   let writer: number | undefined;
 
   const run = async (...argv: string[]) => {
-    said.out = '';
-    said.err = '';
+    output.out = '';
+    output.err = '';
     const exitCode = await runCli([...argv, '--state', '/state'], world);
-    return { exitCode, ...said };
+    return { exitCode, ...output };
   };
 
   beforeEach(async () => {
     writer = undefined;
     const cli = new CliWorld();
-    ({ files, said } = cli);
+    ({ files, said: output } = cli);
     world = Object.assign(cli, { writerOf: async () => writer });
     await files.writeAtomically('/work/rack.yaml', rackFile, 0o644);
     const journal = await Journal.open(journalPath, world);

@@ -17,7 +17,7 @@ const index = `entries: { cert-manager: [{ version: v9, digest: bb }, { version:
 /** A fixture in which every image, chart and manifest differs from its upstream release. */
 async function worldWith(manifest: string, platform: object = { profile: 'full' }) {
   const world = Object.assign(new CliWorld(), {
-    askHttp: async () => ({ status: 200, headers: { 'docker-content-digest': `sha256:${cc}` }, text: '' }),
+    fetchHttp: async () => ({ status: 200, headers: { 'docker-content-digest': `sha256:${cc}` }, text: '' }),
     openHttp: async ({ url }: HttpDownloadCall) => ({
       status: 200,
       body: Readable.from([url.endsWith('/index.yaml') ? index : 'file']),

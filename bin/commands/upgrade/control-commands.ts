@@ -5,9 +5,13 @@ import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-fil
 
 /** `rackwright pause|resume|abort|lock|unlock`: sends a control request to a rack's run from another terminal. */
 export const addControlCommands: AddCommand = (program, { world, end }) => {
-  const send = async (path: string, order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock', flags: ControlFlags) => {
+  const send = async (
+    path: string,
+    requestKind: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock',
+    flags: ControlFlags,
+  ) => {
     const { controlRun } = await import('../../actions/upgrade/control-run.ts');
-    end(await controlRun(path, order, flags, world));
+    end(await controlRun(path, requestKind, flags, world));
   };
   const forRun = (name: 'pause' | 'resume' | 'abort', about: string) =>
     program

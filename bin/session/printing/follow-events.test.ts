@@ -11,7 +11,7 @@ const done = (step: string): StampedEvent => ({ type: 'step.done', step, title: 
 const finished: StampedEvent = { type: 'run.finished', outcome: 'handed off', exitCode: 0, at };
 const path = eventLogPath('/state');
 
-function site(isAlive: () => boolean) {
+function setUp(isAlive: () => boolean) {
   const files = new MemoryFiles();
   const leaving = new AbortController();
   const follow = () =>
@@ -27,7 +27,7 @@ function site(isAlive: () => boolean) {
 
 describe('followEvents', () => {
   it('yields the last run from its start, then new events, and ends with the run', async () => {
-    const { files, follow } = site(() => true);
+    const { files, follow } = setUp(() => true);
     const log = await recordEvents('/state', files);
     for (const event of [started('first'), finished, started('second'), done('a')]) log.note(event);
     await log.close();
@@ -43,7 +43,7 @@ describe('followEvents', () => {
   });
 
   it('yields a finished run without waiting for another', async () => {
-    const { files, follow } = site(() => false);
+    const { files, follow } = setUp(() => false);
     const log = await recordEvents('/state', files);
     for (const event of [started('only'), done('a'), finished]) log.note(event);
     await log.close();
@@ -52,7 +52,7 @@ describe('followEvents', () => {
 
   it('yields all events and ends when the writer was killed', async () => {
     let isAlive = true;
-    const { files, follow } = site(() => isAlive);
+    const { files, follow } = setUp(() => isAlive);
     const log = await recordEvents('/state', files);
     log.note(started('killed'));
     await log.close();
@@ -68,9 +68,9 @@ describe('followEvents', () => {
   });
 
   it('skips a partial line left by a crash, and yields nothing for a rack without runs', async () => {
-    const nothing = site(() => false);
+    const nothing = setUp(() => false);
     expect(await Array.fromAsync(nothing.follow())).toEqual([]);
-    const { files, follow } = site(() => false);
+    const { files, follow } = setUp(() => false);
     await files.appendDurably(path, `${JSON.stringify(started('crashed'))}\n{"type":"step.do`);
     const log = await recordEvents('/state', files);
     for (const event of [started('again'), finished]) log.note(event);
@@ -79,7 +79,7 @@ describe('followEvents', () => {
   });
 
   it('continues across several reads and after the log is rewritten', async () => {
-    const { files, follow, leave } = site(() => true);
+    const { files, follow, leave } = setUp(() => true);
     const long = 'x'.repeat(700_000);
     for (const event of [started('long'), done(long), done(long)]) {
       await files.appendDurably(path, `${JSON.stringify(event)}\n`);
@@ -96,7 +96,7 @@ describe('followEvents', () => {
 
 describe('recordEvents', () => {
   it('stays bounded under traffic from unknown machines, and yields each run event once', async () => {
-    const { files, follow } = site(() => true);
+    const { files, follow } = setUp(() => true);
     const log = await recordEvents('/state', files, 10_000);
     const timed = (event: StampedEvent, second: number) => ({ ...event, at: new Date(second * 1000).toISOString() });
     log.note(timed(started('served'), 0));

@@ -6,6 +6,6 @@ export const plainStyleOf = ({ env }: Pick<World, 'env'>) => chooseRenderer({ is
 
 /** Prints lines with terminal control characters replaced. */
 export function printLines(world: Pick<World, 'out' | 'env'>, lines: readonly string[]): void {
-  const look = plainStyleOf(world);
-  for (const line of lines) world.out.write(`${printable(line, look)}\n`);
+  const style = plainStyleOf(world);
+  for (const line of lines) world.out.write(`${printable(line, style)}\n`);
 }

@@ -13,9 +13,9 @@ export async function reportFaults(
     return await work();
   } catch (thrown) {
     const fault = faultFrom(thrown);
-    const look = plainStyleOf(world);
+    const style = plainStyleOf(world);
     const cause = world.talk.verbose === true ? renderCause(fault) : [];
-    for (const line of [...renderFault(viewOf(fault)), ...cause]) world.err.write(`${printable(line, look)}\n`);
+    for (const line of [...renderFault(viewOf(fault)), ...cause]) world.err.write(`${printable(line, style)}\n`);
     return fault.exitCode;
   }
 }

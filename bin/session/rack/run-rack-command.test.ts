@@ -8,16 +8,16 @@ import type { World } from '../world.ts';
 /** Runs `up` while another process holds the lock, so that it starts and then fails with a fault that has a cause. */
 describe('the verbosity of a rack command', () => {
   let world: World;
-  let said: CliWorld['said'];
+  let output: CliWorld['said'];
   const up = async (...flags: string[]) => {
-    Object.assign(said, { out: '', err: '' });
+    Object.assign(output, { out: '', err: '' });
     expect(await runCli(['up', 'rack.yaml', ...flags], world)).toBe(5);
-    return { all: said.out + said.err, ...said };
+    return { all: output.out + output.err, ...output };
   };
 
   beforeEach(async () => {
     const cli = new CliWorld();
-    ({ said } = cli);
+    ({ said: output } = cli);
     const held = () =>
       Promise.reject(directoryLocked({ directory: '/state', pid: 4711 }, { cause: new Error('EEXIST') }));
     world = Object.assign(cli, { lock: held });

@@ -56,7 +56,7 @@ export type ApprovalPrompt = (plan: PlanView, options: ConfirmOptions) => Promis
 export async function runRackCommand(
   { path: given, flags, command, readOnly, isAgent }: RackCommand,
   world: World,
-  run: (options: RackOptions, ask: ApprovalPrompt) => Promise<ExitCode>,
+  run: (options: RackOptions, prompt: ApprovalPrompt) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const { clock, env, files, out, err, input, talk } = world;
   const isPlain = !flags.tui || talk.quiet === true || talk.verbose === true;
@@ -169,10 +169,10 @@ function checkNames(
 }
 
 /** Resolves where to search for machines. A range that lacks a required `--confirm-scan` is refused up front. */
-function searchOptions({ scan = [], confirmScan = [], address = [] }: SearchFlags): Pick<RackOptions, 'looking'> {
+function searchOptions({ scan = [], confirmScan = [], address = [] }: SearchFlags): Pick<RackOptions, 'search'> {
   const addresses = addressesToScan({ ranges: scan, confirmed: confirmScan });
   if (addresses.length === 0 && address.length === 0) return {};
-  return { looking: { addresses: address, ...(addresses.length === 0 ? {} : { scan: addresses }) } };
+  return { search: { addresses: address, ...(addresses.length === 0 ? {} : { scan: addresses }) } };
 }
 
 /** Strips `--retry` from the resume command, because a retry is permitted for one run only. */

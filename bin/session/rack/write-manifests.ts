@@ -24,8 +24,12 @@ const tenantMissing = defineFault<{ folder: string }>('bin/tenant-missing', {
 /**
  * Writes a tenant's or service's manifests to the repository, or prints them if no folder is given. Never overwrites.
  */
-export async function writeManifests(order: InstanceFolder, out: string | undefined, world: World): Promise<ExitCode> {
-  const { folder, files: ordered, within, remarks } = order;
+export async function writeManifests(
+  instance: InstanceFolder,
+  out: string | undefined,
+  world: World,
+): Promise<ExitCode> {
+  const { folder, files: ordered, within, remarks } = instance;
   if (out === undefined) {
     for (const { path, text } of ordered) world.out.write(`---\n# ${path}\n${text}`);
     return 0;

@@ -40,5 +40,5 @@ export const certManager: Component = {
     'quay.io/jetstack/cert-manager-startupapicheck:v1.20.2',
     'quay.io/jetstack/cert-manager-webhook:v1.20.2',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -29,5 +29,5 @@ export const clickhouseOperator: Component = {
   }),
   needs: ['network'],
   images: ['altinity/clickhouse-operator:0.25.2', 'altinity/metrics-exporter:0.25.2'],
-  isKept: true,
+  isRetained: true,
 };

@@ -63,5 +63,5 @@ export const clusterApi: Component = {
     'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.18.0',
     'quay.io/capk/capk-manager:v0.1.10',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -12,5 +12,5 @@ export const etcdOperator: Component = {
   needs: ['cert-manager'],
   after: ['vertical-pod-autoscaler'],
   images: ['ghcr.io/cozystack/etcd-operator:v0.5.4', 'ghcr.io/kube-rbac-proxy/kube-rbac-proxy:v0.22.0'],
-  isKept: true,
+  isRetained: true,
 };

@@ -20,5 +20,5 @@ export const ferretdb: Component = {
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
   needs: ['postgres-operator', 'storage'],
   images: Object.values(ferretdbImages),
-  isKept: true,
+  isRetained: true,
 };

@@ -31,5 +31,5 @@ export const flux = {
     'ghcr.io/fluxcd/notification-controller:v1.9.3',
     'ghcr.io/fluxcd/source-controller:v1.9.4',
   ],
-  isKept: true,
+  isRetained: true,
 } satisfies Component;

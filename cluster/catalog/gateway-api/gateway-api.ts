@@ -11,5 +11,5 @@ export const gatewayApi: Component = {
     digest: '64ec76609a6ac885e0405dea79ca509c229fa019d342f0857aa8b6bdc8b8ba92',
   },
   images: [],
-  isKept: true,
+  isRetained: true,
 };

@@ -29,5 +29,5 @@ export const kafkaOperator: Component = {
     'quay.io/strimzi/kaniko-executor:1.2.0',
     'quay.io/strimzi/maven-builder:1.2.0',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -30,5 +30,5 @@ export const kamaji: Component = {
   }),
   needs: ['cert-manager'],
   images: [`clastix/kamaji:${version}`],
-  isKept: true,
+  isRetained: true,
 };

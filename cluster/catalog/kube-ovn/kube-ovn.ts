@@ -55,7 +55,7 @@ export const kubeOvn: Component = {
     },
   },
   images: ['docker.io/kubeovn/kube-ovn:v1.15.10', 'docker.io/kubeovn/vpc-nat-gateway:v1.15.10'],
-  isKept: true,
+  isRetained: true,
 };
 
 /** Returns the first host address of a subnet, which is the pod gateway. */

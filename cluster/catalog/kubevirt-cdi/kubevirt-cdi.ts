@@ -35,5 +35,5 @@ export const kubevirtCdi: Component = {
     'cdi-uploadproxy',
     'cdi-uploadserver',
   ].map((name) => `quay.io/kubevirt/${name}:${version}`),
-  isKept: true,
+  isRetained: true,
 };

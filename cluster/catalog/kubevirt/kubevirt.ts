@@ -61,5 +61,5 @@ export const kubevirt: Component = {
     'sidecar-shim',
   ].map((name) => `quay.io/kubevirt/${name}:${version}`),
   minutes: 15,
-  isKept: true,
+  isRetained: true,
 };

@@ -54,7 +54,7 @@ export const linstor: Component = {
     'registry.k8s.io/sig-storage/csi-snapshotter:v8.4.0',
     'registry.k8s.io/sig-storage/livenessprobe:v2.17.0',
   ],
-  isKept: true,
+  isRetained: true,
   minutes: 15,
 };
 

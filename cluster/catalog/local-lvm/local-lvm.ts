@@ -40,5 +40,5 @@ export const localLvm: Component = {
     'registry.k8s.io/sig-storage/csi-snapshotter:v7.0.0',
     'registry.k8s.io/sig-storage/snapshot-controller:v7.0.0',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -34,5 +34,5 @@ export const localZfs: Component = {
     'registry.k8s.io/sig-storage/csi-snapshotter:v8.2.0',
     'registry.k8s.io/sig-storage/snapshot-controller:v8.2.0',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -65,5 +65,5 @@ export const loki: Component = {
     'docker.io/prom/memcached-exporter:v0.17.0',
     'ghcr.io/jkroepke/access-log-exporter:0.4.11',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -20,5 +20,5 @@ export const mariadbOperator: Component = {
   }),
   needs: ['cert-manager'],
   images: ['docker-registry3.mariadb.com/mariadb-operator/mariadb-operator:25.10.2'],
-  isKept: true,
+  isRetained: true,
 };

@@ -41,5 +41,5 @@ export const metallb: Component = {
         ],
   needs: ['network'],
   images: ['quay.io/metallb/controller:v0.16.1', 'quay.io/metallb/speaker:v0.16.1'],
-  isKept: true,
+  isRetained: true,
 };

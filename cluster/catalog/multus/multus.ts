@@ -16,5 +16,5 @@ export const multus: Component = {
   namespace: { name: 'kube-system' },
   needs: ['network'],
   images: ['ghcr.io/k8snetworkplumbingwg/multus-cni:v4.3.0-thick'],
-  isKept: true,
+  isRetained: true,
 };

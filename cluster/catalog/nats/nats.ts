@@ -28,5 +28,5 @@ export const nats: Component = {
   }),
   needs: ['storage'],
   images: ['nats:2.11.10-alpine', 'natsio/nats-box:0.19.2', 'natsio/nats-server-config-reloader:0.20.1'],
-  isKept: true,
+  isRetained: true,
 };

@@ -16,5 +16,5 @@ export const objectstorageController: Component = {
   namespace: { name: 'container-object-storage-system' },
   needs: ['network'],
   images: ['gcr.io/k8s-staging-sig-storage/objectstorage-controller:v20250905-controllerv0.2.0-rc1-100-gd904c62'],
-  isKept: true,
+  isRetained: true,
 };

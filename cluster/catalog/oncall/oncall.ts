@@ -72,5 +72,5 @@ export const oncall: Component = {
   needs: ['grafana', 'postgres-operator', 'redis-operator', 'storage'],
   images: ['grafana/oncall:v1.16.5', redisImage],
   minutes: 20,
-  isKept: true,
+  isRetained: true,
 };

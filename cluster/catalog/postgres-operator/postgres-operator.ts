@@ -14,5 +14,5 @@ export const postgresOperator: Component = {
   namespace: { name: 'cnpg-system' },
   needs: ['cert-manager'],
   images: ['ghcr.io/cloudnative-pg/cloudnative-pg:1.30.0'],
-  isKept: true,
+  isRetained: true,
 };

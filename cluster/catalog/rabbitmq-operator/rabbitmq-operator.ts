@@ -13,5 +13,5 @@ export const rabbitmqOperator: Component = {
   needs: ['network'],
   after: ['cert-manager'],
   images: ['rabbitmqoperator/cluster-operator:2.9.0'],
-  isKept: true,
+  isRetained: true,
 };

@@ -20,5 +20,5 @@ export const rabbitmqTopology: Component = {
   },
   needs: ['cert-manager', 'rabbitmq-operator'],
   images: ['rabbitmqoperator/messaging-topology-operator:1.14.2'],
-  isKept: true,
+  isRetained: true,
 };

@@ -24,5 +24,5 @@ export const redisOperator: Component = {
   values: () => ({ image: { tag: 'v1.3.0-rc1' } }),
   needs: ['network'],
   images: ['quay.io/spotahome/redis-operator:v1.3.0-rc1'],
-  isKept: true,
+  isRetained: true,
 };

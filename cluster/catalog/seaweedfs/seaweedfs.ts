@@ -38,5 +38,5 @@ export const seaweedfs: Component = {
     'ghcr.io/seaweedfs/seaweedfs-cosi-driver:v0.1.2',
     'gcr.io/k8s-staging-sig-storage/objectstorage-sidecar:v20250711-controllerv0.2.0-rc1-80-gc2f6e65',
   ],
-  isKept: true,
+  isRetained: true,
 };

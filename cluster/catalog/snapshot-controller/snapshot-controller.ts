@@ -22,5 +22,5 @@ export const snapshotController: Component = {
     'registry.k8s.io/sig-storage/snapshot-controller:v8.0.1',
     'registry.k8s.io/sig-storage/snapshot-validation-webhook:v8.0.1',
   ],
-  isKept: true,
+  isRetained: true,
 };

@@ -27,5 +27,5 @@ export const template: Component = {
   after: ['metallb'],
   node: { extensions: [], config: { machine: { sysctls: { 'vm.max_map_count': '262144' } } } },
   images: ['registry.example.org/example:1.0.0'],
-  isKept: true,
+  isRetained: true,
 };

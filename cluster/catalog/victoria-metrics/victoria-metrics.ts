@@ -75,7 +75,7 @@ export const victoriaMetrics: Component = {
     'victoriametrics/victoria-metrics:v1.136.0',
     'victoriametrics/vmagent:v1.136.0',
   ],
-  isKept: true,
+  isRetained: true,
 };
 
 const kubeletScrape = (name: string, path: string): KubeObject => ({

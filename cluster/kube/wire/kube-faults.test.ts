@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { faultFromResponse } from './kube-faults.ts';
 
-const asked = { server: 'https://10.0.0.5:6443', what: 'apply ConfigMap default/a', isSecret: false };
+const request = { server: 'https://10.0.0.5:6443', what: 'apply ConfigMap default/a', isSecret: false };
 const status = (reason: string, causes: object[] = []) => ({ reason, message: 'because', details: { causes } });
 
 describe('faultFromResponse', () => {
@@ -23,21 +23,21 @@ describe('faultFromResponse', () => {
     [503, undefined, 'kube/unavailable', 'environment'],
     [400, 'not a status', 'kube/rejected', 'operator'],
   ])('reads %i %j as %s', (code, body, expected, kind) => {
-    const fault = faultFromResponse(asked, code, body);
+    const fault = faultFromResponse(request, code, body);
     expect(fault).toMatchObject({ code: expected, kind });
     expect(fault.message).toContain('apply ConfigMap default/a');
   });
 
   it('reports an unknown kind from a plain-text 404 or a Status without a name', () => {
     const unknown = 'the server does not have this resource type';
-    expect(faultFromResponse(asked, 404, { message: '404 page not found\n' }).message).toContain(unknown);
-    expect(faultFromResponse(asked, 404, status('NotFound')).message).toContain(unknown);
+    expect(faultFromResponse(request, 404, { message: '404 page not found\n' }).message).toContain(unknown);
+    expect(faultFromResponse(request, 404, status('NotFound')).message).toContain(unknown);
     const ofNamespace = { ...status('NotFound'), details: { name: 'nowhere', kind: 'namespaces' } };
-    expect(faultFromResponse(asked, 404, ofNamespace).message).toContain('NotFound: because');
+    expect(faultFromResponse(request, 404, ofNamespace).message).toContain('NotFound: because');
   });
 
   it('shows the API message unless it may contain a secret', () => {
-    expect(faultFromResponse(asked, 422, status('Invalid')).message).toContain('because');
-    expect(faultFromResponse({ ...asked, isSecret: true }, 422, status('Invalid')).message).not.toContain('because');
+    expect(faultFromResponse(request, 422, status('Invalid')).message).toContain('because');
+    expect(faultFromResponse({ ...request, isSecret: true }, 422, status('Invalid')).message).not.toContain('because');
   });
 });

@@ -26,7 +26,7 @@ export const requiresTls = (service: KubeObject): boolean =>
   digList(service, 'spec', 'ports').some((one) => dig(one, 'port') === securePort);
 
 /** Queries LINSTOR from inside the controller pod, which has a client certificate. Fault `kube/linstor-silent`. */
-export function throughController(kube: KubeClient): Pick<KubeClient, 'askService' | 'sendToService'> {
+export function throughController(kube: KubeClient): Pick<KubeClient, 'getFromService' | 'sendToService'> {
   const request = async (
     { name, namespace, path }: ServicePath,
     {
@@ -58,7 +58,7 @@ export function throughController(kube: KubeClient): Pick<KubeClient, 'askServic
   };
   return {
     sendToService: request,
-    async askService(service, signal) {
+    async getFromService(service, signal) {
       const { isAccepted, answer } = await request(service, { method: 'GET', deadline: seconds(30) }, signal);
       if (!isAccepted) throw controllerUnreachable({ why: `it refused ${service.path}` });
       return answer;

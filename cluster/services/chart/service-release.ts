@@ -12,10 +12,10 @@ const action = { disableWait: true, strategy: { name: 'RetryOnFailure', retryInt
  * The HelmRelease of a service and its readiness checks. Every value is written out, so a later change of defaults does
  * not affect it.
  */
-export function serviceRelease(chart: ServiceChart, order: ServiceInstance, spec: RackSpec) {
-  const { name, namespace, facts } = order;
+export function serviceRelease(chart: ServiceChart, instance: ServiceInstance, spec: RackSpec) {
+  const { name, namespace, facts } = instance;
   const values = Object.entries(chart.values).map(
-    ([key, { schema }]) => [key, typedValue(order.values[key] ?? '', schema(facts))] as const,
+    ([key, { schema }]) => [key, typedValue(instance.values[key] ?? '', schema(facts))] as const,
   );
   const release: KubeObject = {
     apiVersion: 'helm.toolkit.fluxcd.io/v2',
@@ -32,11 +32,11 @@ export function serviceRelease(chart: ServiceChart, order: ServiceInstance, spec
   };
   // The files of a service are written once, so they must not name objects that vary with the mirror or the values.
   const made = chart
-    .objects(order)
+    .objects(instance)
     .filter(({ apiVersion, metadata }) => !apiVersion.startsWith('source.toolkit.') && !metadata.name.includes('{{'));
   return {
     objects: [release],
     ready: chart.ready ?? [],
-    watches: [...made.map(referenceTo), ...(chart.watches?.(order) ?? [])],
+    watches: [...made.map(referenceTo), ...(chart.watches?.(instance) ?? [])],
   };
 }

@@ -32,11 +32,11 @@ describe('findAddressHolder', () => {
   });
 
   it('reports an unknown host at once if it refuses a datagram, and otherwise if its ARP entry persists', async () => {
-    const stranger = { kind: 'somebody', mac };
+    const otherHost = { kind: 'somebody', mac };
     const alive = await find(900, 'refused');
-    expect(alive.answer).toEqual(stranger);
+    expect(alive.answer).toEqual(otherHost);
     expect(alive.after).toBeLessThan(seconds(1));
-    expect((await find(900)).answer).toEqual(stranger);
+    expect((await find(900)).answer).toEqual(otherHost);
   });
 
   it('reports an expected host at once', async () => {

@@ -9,12 +9,12 @@ const root = (text: string, status = 200): HttpResult => ({ status, headers: {},
 
 /** Probes a fake BMC with these responses over HTTPS and on the IPMI port. */
 const probe = async (https: HttpResult | 'silent', pong?: Uint8Array, from = address, port?: number) => {
-  const asked: unknown[] = [];
+  const requests: unknown[] = [];
   const answer = await probeBmc(
     { address, through: 'redfish', port },
     {
-      askHttp: async (call) => {
-        asked.push(call);
+      fetchHttp: async (call) => {
+        requests.push(call);
         if (https === 'silent') throw new Error('no answer within 5 s');
         return https;
       },
@@ -22,7 +22,7 @@ const probe = async (https: HttpResult | 'silent', pong?: Uint8Array, from = add
         openUdp: async (options) => ({
           local: { address: '0.0.0.0', port: 1 },
           send(bytes, to) {
-            asked.push([Buffer.from(bytes).toString('hex'), to.port]);
+            requests.push([Buffer.from(bytes).toString('hex'), to.port]);
             if (pong !== undefined) options.onMessage(pong, { address: from, port: 623 });
           },
           sendSegments: () => undefined,
@@ -33,26 +33,26 @@ const probe = async (https: HttpResult | 'silent', pong?: Uint8Array, from = add
     },
     signal,
   );
-  return { answer, asked };
+  return { answer, asked: requests };
 };
 const pong = Uint8Array.of(6, 0, 0xff, 6, 0, 0, 0x11, 0xbe, 0x40, 0, 0, 16);
 
 describe('probeBmc', () => {
   it('reads the Redfish service root without credentials or certificate verification', async () => {
-    const { answer, asked } = await probe(root('{"RedfishVersion":"1.15.0"}'));
+    const { answer, asked: requests } = await probe(root('{"RedfishVersion":"1.15.0"}'));
     expect(answer).toEqual({ kind: 'answers', address, why: 'Redfish 1.15.0' });
-    expect(asked).toContainEqual({ method: 'GET', url: 'https://10.1.0.11/redfish/v1/', anyCertificate: true });
+    expect(requests).toContainEqual({ method: 'GET', url: 'https://10.1.0.11/redfish/v1/', anyCertificate: true });
   });
 
   it('uses the port from the rack file', async () => {
-    const { asked } = await probe(root('{"RedfishVersion":"1.15.0"}'), undefined, address, 8443);
-    expect(asked).toContainEqual(expect.objectContaining({ url: 'https://10.1.0.11:8443/redfish/v1/' }));
+    const { asked: requests } = await probe(root('{"RedfishVersion":"1.15.0"}'), undefined, address, 8443);
+    expect(requests).toContainEqual(expect.objectContaining({ url: 'https://10.1.0.11:8443/redfish/v1/' }));
   });
 
   it('accepts an IPMI presence pong when there is no Redfish', async () => {
-    const { answer, asked } = await probe(root('', 404), pong);
+    const { answer, asked: requests } = await probe(root('', 404), pong);
     expect(answer).toEqual({ kind: 'answers', address, why: 'IPMI; Redfish: status 404' });
-    expect(asked).toContainEqual(['0600ff06000011be80000000', 623]);
+    expect(requests).toContainEqual(['0600ff06000011be80000000', 623]);
   });
 
   it.each([

@@ -5,7 +5,7 @@ import type { MachineProbes } from './probes.ts';
 import { queryUdp } from './query-udp.ts';
 
 export interface BmcProbe {
-  readonly askHttp: FetchHttp;
+  readonly fetchHttp: FetchHttp;
   readonly network: Pick<Network, 'openUdp'>;
   readonly clock: Pick<Clock, 'sleep'>;
 }
@@ -34,12 +34,12 @@ export async function probeBmc(
 
 async function queryRedfish(
   host: string,
-  { askHttp }: BmcProbe,
+  { fetchHttp }: BmcProbe,
   signal: AbortSignal,
 ): Promise<{ readonly version?: string; readonly why: string }> {
   try {
     const url = `https://${host}/redfish/v1/`;
-    const { status, text } = await askHttp({ method: 'GET', url, anyCertificate: true }, signal);
+    const { status, text } = await fetchHttp({ method: 'GET', url, anyCertificate: true }, signal);
     if (status !== 200) return { why: `status ${status}` };
     const { RedfishVersion: version } = JSON.parse(text) as { RedfishVersion?: unknown };
     return typeof version === 'string' ? { version, why: '' } : { why: 'the response has no RedfishVersion' };

@@ -14,7 +14,7 @@ const lost =
   'error querying NTP server "time.cloudflare.com": lookup time.cloudflare.com on 127.0.0.53:53: server misbehaving';
 
 /** A computer at 10.99.0.1, and a machine whose clock is one minute ahead of it. */
-function site(isReached: boolean) {
+function setUp(isReached: boolean) {
   let open: UdpOptions | undefined;
   let answer: Uint8Array = new Uint8Array();
   const network = {
@@ -33,10 +33,10 @@ function site(isReached: boolean) {
     if (server === undefined || !isReached) throw talosFailed({ at: '10.99.0.11:50000', call: 'Time', reason: lost });
     expect(server).toBe('10.99.0.1:33123');
     open?.onMessage(encodeSntpQuery(new Uint8Array(8).fill(7)), { address: '10.99.0.11', port: 123 });
-    const told = decodeSntpAnswer(answer);
-    expect(told?.cookie).toEqual(new Uint8Array(8).fill(7));
+    const decoded = decodeSntpAnswer(answer);
+    expect(decoded?.cookie).toEqual(new Uint8Array(8).fill(7));
     const local = clock.now().getTime() + 60_000;
-    return { server, local, ahead: millis(local - (told?.sentAt ?? 0)) };
+    return { server, local, ahead: millis(local - (decoded?.sentAt ?? 0)) };
   };
   const read = () => readClock({ time }, { clock, network, address: '10.99.0.1' }, signal);
   return { read, isOpen: () => open !== undefined };
@@ -44,7 +44,7 @@ function site(isReached: boolean) {
 
 describe('readClock', () => {
   it("compares the machine's clock with this computer when it reaches no NTP server", async () => {
-    const { read, isOpen } = site(true);
+    const { read, isOpen } = setUp(true);
     expect(await read()).toMatchObject({
       kind: 'told',
       aheadOfUs: 60_000,
@@ -54,7 +54,7 @@ describe('readClock', () => {
   });
 
   it('reports the clock as unknown when the machine cannot reach this computer either', async () => {
-    const { read, isOpen } = site(false);
+    const { read, isOpen } = setUp(false);
     expect(await read()).toMatchObject({ kind: 'untold' });
     expect(isOpen()).toBe(false);
   });

@@ -3,7 +3,7 @@ import { defineFault } from '../../../core/fault.ts';
 import type { FetchHttp, HttpResult } from '../../../core/ports.ts';
 import { firstHostOf, parseReference, probeImage } from './probe-image.ts';
 
-const silent = defineFault<{ url: string }>('test/probe-image-silent', {
+const unreachable = defineFault<{ url: string }>('test/probe-image-silent', {
   kind: 'environment',
   title: ({ url }) => `${url} is silent`,
   state: () => '',
@@ -13,37 +13,42 @@ const never = new AbortController().signal;
 const image = 'ghcr.io/siderolabs/installer:v1.13.9';
 
 function registry(answers: Record<string, Partial<HttpResult>>) {
-  const asked: string[] = [];
-  const ask: FetchHttp = async ({ method, url, headers = {} }) => {
+  const requests: string[] = [];
+  const fetchAnswer: FetchHttp = async ({ method, url, headers = {} }) => {
     const line = `${method} ${url}${headers['authorization'] === undefined ? '' : ` ${headers['authorization']}`}`;
-    asked.push(line);
+    requests.push(line);
     const answer = answers[line];
-    if (answer === undefined) throw silent({ url });
+    if (answer === undefined) throw unreachable({ url });
     return { status: 200, headers: {}, text: '', ...answer };
   };
-  return { ask, asked };
+  return { ask: fetchAnswer, asked: requests };
 }
 
 const at = (base: string) => `HEAD ${base}/siderolabs/installer/manifests/v1.13.9`;
 
 describe('probeImage', () => {
   it("queries the image's registry and returns the digest", async () => {
-    const { ask } = registry({ [at('https://ghcr.io/v2')]: { headers: { 'docker-content-digest': 'sha256:1' } } });
-    expect(await probeImage(image, undefined, ask, never)).toEqual({ kind: 'there', digest: 'sha256:1' });
+    const { ask: fetchAnswer } = registry({
+      [at('https://ghcr.io/v2')]: { headers: { 'docker-content-digest': 'sha256:1' } },
+    });
+    expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({ kind: 'there', digest: 'sha256:1' });
   });
 
   it('fetches an anonymous token and retries with it', async () => {
     const challenge =
       'Bearer realm="https://ghcr.io/token",service="ghcr.io",scope="repository:siderolabs/installer:pull"';
-    const { ask, asked } = registry({
+    const { ask: fetchAnswer, asked: requests } = registry({
       [at('https://ghcr.io/v2')]: { status: 401, headers: { 'www-authenticate': challenge } },
       ['GET https://ghcr.io/token?service=ghcr.io&scope=repository%3Asiderolabs%2Finstaller%3Apull']: {
         text: '{"token":"t"}',
       },
       [`${at('https://ghcr.io/v2')} Bearer t`]: { status: 404 },
     });
-    expect(await probeImage(image, undefined, ask, never)).toEqual({ kind: 'missing', says: 'ghcr.io returned 404' });
-    expect(asked).toHaveLength(3);
+    expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({
+      kind: 'missing',
+      says: 'ghcr.io returned 404',
+    });
+    expect(requests).toHaveLength(3);
   });
 
   it.each([
@@ -51,8 +56,10 @@ describe('probeImage', () => {
     ['access is denied', { status: 403 }, /ghcr.io returned 403/],
     ['the challenge is not understood', { status: 401, headers: { 'www-authenticate': 'Basic realm="x"' } }, /401/],
   ])('is inconclusive when %s', async (_what, answer, why) => {
-    const { ask } = registry(Object.keys(answer).length === 0 ? {} : { [at('https://ghcr.io/v2')]: answer });
-    const found = await probeImage(image, undefined, ask, never);
+    const { ask: fetchAnswer } = registry(
+      Object.keys(answer).length === 0 ? {} : { [at('https://ghcr.io/v2')]: answer },
+    );
+    const found = await probeImage(image, undefined, fetchAnswer, never);
     expect(found).toMatchObject({ kind: 'unasked', why: expect.stringMatching(why) as string });
   });
 
@@ -70,8 +77,8 @@ describe('probeImage', () => {
 
   it('appends /v2 to a mirror endpoint only when it lacks it, as Talos does', async () => {
     const mirrors = { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000/v2/'], fallback: false } };
-    const { ask } = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
-    expect(await probeImage(image, { mirrors }, ask, never)).toEqual({ kind: 'there' });
+    const { ask: fetchAnswer } = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
+    expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toEqual({ kind: 'there' });
   });
 });
 

@@ -20,16 +20,18 @@ export const anyManifest = [
 export async function probeImage(
   reference: string,
   registries: RackSpec['registries'],
-  ask: FetchHttp,
+  fetchAnswer: FetchHttp,
   signal: AbortSignal,
 ): Promise<ImageAnswer> {
   const { host, repository, version } = parseReference(reference);
   let last: ImageAnswer = { kind: 'unasked', why: 'no registry endpoint is allowed' };
   for (const base of endpointsOf(host, registries)) {
-    last = await probeAt(`${base}/${repository}/manifests/${version}`, ask, signal).catch((thrown: unknown) => ({
-      kind: 'unasked' as const,
-      why: faultFrom(thrown).message,
-    }));
+    last = await probeAt(`${base}/${repository}/manifests/${version}`, fetchAnswer, signal).catch(
+      (thrown: unknown) => ({
+        kind: 'unasked' as const,
+        why: faultFrom(thrown).message,
+      }),
+    );
     if (last.kind === 'there') return last;
   }
   return last;
@@ -66,11 +68,11 @@ function endpointsOf(host: string, registries: RackSpec['registries']): readonly
   return mirror === undefined || mirror.fallback ? [...endpoints, own] : endpoints;
 }
 
-async function probeAt(url: string, ask: FetchHttp, signal: AbortSignal): Promise<ImageAnswer> {
+async function probeAt(url: string, fetchAnswer: FetchHttp, signal: AbortSignal): Promise<ImageAnswer> {
   const head = (headers: Record<string, string>) =>
-    ask({ method: 'HEAD', url, headers: { accept: anyManifest, ...headers } }, signal);
+    fetchAnswer({ method: 'HEAD', url, headers: { accept: anyManifest, ...headers } }, signal);
   const first = await head({});
-  const token = first.status === 401 ? await tokenFor(first, ask, signal) : undefined;
+  const token = first.status === 401 ? await tokenFor(first, fetchAnswer, signal) : undefined;
   const answer = token === undefined ? first : await head({ authorization: `Bearer ${token}` });
   const digest = answer.headers['docker-content-digest'];
   if (answer.status === 200) return { kind: 'there', ...(digest === undefined ? {} : { digest }) };
@@ -79,9 +81,13 @@ async function probeAt(url: string, ask: FetchHttp, signal: AbortSignal): Promis
 }
 
 /** Fetches the registry's anonymous token. */
-async function tokenFor({ headers }: HttpResult, ask: FetchHttp, signal: AbortSignal): Promise<string | undefined> {
+async function tokenFor(
+  { headers }: HttpResult,
+  fetchAnswer: FetchHttp,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   const url = parseChallenge(headers['www-authenticate']);
   if (url === undefined) return undefined;
-  const { status, text } = await ask({ method: 'GET', url: url.href }, signal);
+  const { status, text } = await fetchAnswer({ method: 'GET', url: url.href }, signal);
   return status === 200 ? parseToken(text) : undefined;
 }

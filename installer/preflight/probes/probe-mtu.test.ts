@@ -26,8 +26,8 @@ describe('probeMtu', () => {
   it('does not mistake a rate-limited ICMP reply for a lost packet', async () => {
     const link = { name: 'eth1', ipv4: [], mtuBytes: 1500 };
     const answers = ['refused', 'silent', 'refused', 'refused'] as const;
-    let asked = 0;
-    const knockUdp = async () => answers[asked++] ?? 'silent';
+    let requestCount = 0;
+    const knockUdp = async () => answers[requestCount++] ?? 'silent';
     const answer = await probeMtu('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal);
     expect(answer).toEqual({ kind: 'through', sizeBytes: 1500 });
   });

@@ -60,12 +60,12 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
       : probeMtu(talos.address, { wantedBytes, knockUdp: ports.knockUdp, link }, signal);
   // A machine rate-limits its ICMP replies, so the two probes must not hit it at the same time.
   const before = talos?.address === entry.address ? trying : undefined;
-  const asking = async () => {
+  const probe = async () => {
     await before;
     return findAddressHolder(entry.address, { ...ports, interfaceName, expected: machine?.macs ?? [] }, signal);
   };
   const [address, packets, clockResult, bmc] = await Promise.all([
-    asking(),
+    probe(),
     trying,
     talos === undefined ? undefined : probeClock(talos, { ...ports, address: link?.ipv4[0]?.address }, signal),
     entry.bmc === undefined ? undefined : probeBmc(entry.bmc, ports, signal),
@@ -99,10 +99,10 @@ async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<
     Promise.all(
       references.map(async (one) => ({
         reference: one,
-        answer: await probeImage(one, registries, ports.askHttp, signal),
+        answer: await probeImage(one, registries, ports.fetchHttp, signal),
       })),
     ),
-    spec.nodeAgent === undefined ? undefined : probeImage(spec.nodeAgent, registries, ports.askHttp, signal),
+    spec.nodeAgent === undefined ? undefined : probeImage(spec.nodeAgent, registries, ports.fetchHttp, signal),
     // A registry that is given by IP address needs no DNS server.
     Promise.all(
       (parseIpv4(name) === undefined ? network.nameservers.filter((one) => parseIpv4(one) !== undefined) : []).map(

@@ -30,7 +30,7 @@ function board({ documents = {}, onPatch, intercept }: Board = {}) {
     },
     ...documents,
   };
-  const askPinned: FetchPinned = async (call) => {
+  const fetchPinned: FetchPinned = async (call) => {
     const path = new URL(call.url).pathname;
     const answer = (status: number, content: object = {}) => ({ status, headers: {}, text: JSON.stringify(content) });
     const intercepted = intercept?.(call, path);
@@ -43,7 +43,7 @@ function board({ documents = {}, onPatch, intercept }: Board = {}) {
     return answer(status, { error: { message: 'as it likes' } });
   };
   const place = { address: '10.0.1.11', port: 443, certificate: undefined, login: { user: 'a', password: 'b' } };
-  return { sent, power: (of = uuid) => redfishPower({ ...place, by: 'the board', uuid: of }, askPinned) };
+  return { sent, power: (of = uuid) => redfishPower({ ...place, by: 'the board', uuid: of }, fetchPinned) };
 }
 
 describe('redfishPower', () => {

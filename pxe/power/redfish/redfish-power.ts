@@ -15,9 +15,9 @@ export interface RedfishOptions extends RedfishTarget {
  * Controls a machine's power over Redfish (DMTF DSP0266, ComputerSystem). The system is looked up for each call,
  * because boards get replaced.
  */
-export function redfishPower(options: RedfishOptions, askPinned: FetchPinned): MachinePower {
+export function redfishPower(options: RedfishOptions, fetchPinned: FetchPinned): MachinePower {
   const { by } = options;
-  const connected = connectRedfish(options, askPinned);
+  const connected = connectRedfish(options, fetchPinned);
   const onSystem = <Result>(
     signal: AbortSignal,
     use: (system: RedfishSystem, calls: RedfishCalls) => Promise<Result>,

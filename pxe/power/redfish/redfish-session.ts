@@ -27,9 +27,9 @@ const maxRedirects = 3;
  * Authenticates with HTTP basic authentication, or with a session (DMTF DSP0266, section 13.3.4) when the BMC has that
  * turned off. A session lasts for one `use`, because a BMC allows only a few and keeps them until they expire.
  */
-export function connectRedfish(target: RedfishTarget, askPinned: FetchPinned): WithRedfish {
+export function connectRedfish(target: RedfishTarget, fetchPinned: FetchPinned): WithRedfish {
   const { login, by } = target;
-  const send = followingRedirects(target, askPinned);
+  const send = followingRedirects(target, fetchPinned);
   const basic = { authorization: `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}` };
   let needsSession = false;
 
@@ -74,14 +74,14 @@ export function connectRedfish(target: RedfishTarget, askPinned: FetchPinned): W
 }
 
 /** Follows redirects within the BMC's own origin, so that credentials never go to another host. */
-function followingRedirects({ address, port, certificate }: RedfishTarget, askPinned: FetchPinned): SendRedfish {
+function followingRedirects({ address, port, certificate }: RedfishTarget, fetchPinned: FetchPinned): SendRedfish {
   return async (request, path, signal) => {
     const headers = { accept: 'application/json', ...request.headers };
     // Only these keep the method and body of a write.
     const redirects = request.method === 'GET' ? [301, 302, 303, 307, 308] : [307, 308];
     let url = new URL(`https://${address}:${port}${path}`);
     for (let followed = 0; ; followed += 1) {
-      const response = await askPinned({ ...request, url: url.href, headers, certificate }, signal);
+      const response = await fetchPinned({ ...request, url: url.href, headers, certificate }, signal);
       const location = redirects.includes(response.status) ? response.headers['location'] : undefined;
       const next = location === undefined ? null : URL.parse(location, url.href);
       if (next?.origin !== url.origin || followed === maxRedirects) return response;

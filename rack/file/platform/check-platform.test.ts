@@ -36,8 +36,8 @@ describe('platform section of a rack file', () => {
       { ...cozy, platform: { ...cozy.platform, values: { cilium: {} } } },
       /single set of values/,
     ],
-  ])('is rejected with %s', async (_, keys, says) => {
-    await expect(load(keys)).rejects.toThrow(says);
+  ])('is rejected with %s', async (_, keys, message) => {
+    await expect(load(keys)).rejects.toThrow(message);
   });
 
   it.each([

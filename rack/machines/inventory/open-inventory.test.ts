@@ -136,11 +136,11 @@ describe('openInventory', () => {
     }
     expect(most).toBeGreaterThan(10);
     expect(most).toBeLessThan(30);
-    const whole = await files.readText(path);
+    const intact = await files.readText(path);
     const [fact] = (await openInventory(path, files)).facts;
     expect(fact).toMatchObject({ machine: { address: '10.0.1.99' } });
     await inventory.flush();
-    expect((await files.readText(path))?.length).toBeLessThan(whole?.length ?? 0);
+    expect((await files.readText(path))?.length).toBeLessThan(intact?.length ?? 0);
     expect((await openInventory(path, files)).facts).toEqual([fact]);
   });
 

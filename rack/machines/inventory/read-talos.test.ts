@@ -10,7 +10,7 @@ const gone = () => Promise.reject(talosUnreachable({ at: address, call: 'List', 
 
 /** Each connection in turn gives the same response while it is used, with its number as the boot mark. */
 function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[], known: readonly Fact[] = []) {
-  const told: string[] = [];
+  const reported: string[] = [];
   let opened = 0;
   const read = readTalos(
     { keys: async () => undefined },
@@ -20,7 +20,7 @@ function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[], kn
         const number = opened++;
         const answer = answers[number] ?? 'refused';
         if (answer === 'refused') return gone();
-        told.push(`opened ${number}`);
+        reported.push(`opened ${number}`);
         let readings = 0;
         return {
           read: async (before) => {
@@ -28,21 +28,21 @@ function machine(answers: readonly ('well' | 'once' | 'never' | 'refused')[], kn
             if (answer === 'never' || (answer === 'once' && readings > 1)) return gone();
             return { address, bootMark: String(number), version: before?.bootMark ?? 'none' } as TalosObservation;
           },
-          close: () => told.push(`closed ${number}`),
+          close: () => reported.push(`closed ${number}`),
         };
       },
     },
   );
-  return { read, told };
+  return { read, told: reported };
 }
 
 describe('readTalos', () => {
   it('reuses its connection and passes the previous observation to each read', async () => {
-    const { read, told } = machine(['well']);
+    const { read, told: reported } = machine(['well']);
     expect((await read(address, never)).version).toBe('none');
     expect((await read(address, never)).version).toBe('0');
     read.close();
-    expect(told).toEqual(['opened 0', 'closed 0']);
+    expect(reported).toEqual(['opened 0', 'closed 0']);
   });
 
   it.each([
@@ -58,24 +58,24 @@ describe('readTalos', () => {
   });
 
   it('reconnects immediately when the connection fails, since the machine may have changed mode', async () => {
-    const { read, told } = machine(['once', 'well']);
+    const { read, told: reported } = machine(['once', 'well']);
     await read(address, never);
     expect((await read(address, never)).bootMark).toBe('1');
-    expect(told).toEqual(['opened 0', 'closed 0', 'opened 1']);
+    expect(reported).toEqual(['opened 0', 'closed 0', 'opened 1']);
   });
 
   it('reports why a machine is unreachable and keeps no connection to it', async () => {
-    const { read, told } = machine(['never', 'refused', 'well']);
+    const { read, told: reported } = machine(['never', 'refused', 'well']);
     await expect(read(address, never)).rejects.toMatchObject({ code: 'talos/unreachable' });
     await expect(read(address, never)).rejects.toMatchObject({ code: 'talos/unreachable' });
     expect((await read(address, never)).bootMark).toBe('2');
-    expect(told).toEqual(['opened 0', 'closed 0', 'opened 2']);
+    expect(reported).toEqual(['opened 0', 'closed 0', 'opened 2']);
   });
 
   it('does not reconnect after an abort', async () => {
-    const { read, told } = machine(['once', 'well']);
+    const { read, told: reported } = machine(['once', 'well']);
     await read(address, never);
     await expect(read(address, AbortSignal.abort())).rejects.toMatchObject({ code: 'talos/unreachable' });
-    expect(told).toEqual(['opened 0', 'closed 0']);
+    expect(reported).toEqual(['opened 0', 'closed 0']);
   });
 });

@@ -50,7 +50,7 @@ describe('subnetScan', () => {
 
   it('probes each address once and inspects only those that respond', async () => {
     const knocks: string[] = [];
-    const looks: string[] = [];
+    const inspections: string[] = [];
     const scan = subnetScan(addresses, {
       clock: new VirtualClock(),
       knock: (address) => {
@@ -59,11 +59,11 @@ describe('subnetScan', () => {
       },
     });
     await scan(async (address) => {
-      looks.push(address);
+      inspections.push(address);
       throw new Error('it does not say who it is');
     }, never);
     expect(knocks).toEqual(addresses);
-    expect(looks).toEqual(['10.0.0.7', '10.0.1.7']);
+    expect(inspections).toEqual(['10.0.0.7', '10.0.1.7']);
   });
 
   it('has at most 64 probes in flight and never starts two at once', async () => {

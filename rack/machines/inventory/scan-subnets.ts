@@ -5,8 +5,8 @@ import { type Millis, millis } from '../../../core/values/millis.ts';
 import { isPrivateSubnet } from '../../../core/values/special-ipv4.ts';
 import { scanInvalid, scanTooLarge, scanUnconfirmed } from './scan-faults.ts';
 
-/** Probes each address and calls `look` for those that respond. Resolves when the scan is complete. */
-export type SubnetScan = (look: (address: string) => Promise<unknown>, signal: AbortSignal) => Promise<void>;
+/** Probes each address and calls `inspect` for those that respond. Resolves when the scan is complete. */
+export type SubnetScan = (inspect: (address: string) => Promise<unknown>, signal: AbortSignal) => Promise<void>;
 
 export interface ScanOptions {
   readonly ranges: readonly string[];
@@ -64,7 +64,7 @@ export function addressesNearby(subnet: string): readonly string[] {
 
 /** Scans these addresses with bounded rate and concurrency. An unreachable address is not an error. */
 export function subnetScan(addresses: readonly string[], { clock, knock }: ScanPorts): SubnetScan {
-  return async (look, signal) => {
+  return async (inspect, signal) => {
     let turn: Promise<void> = Promise.resolve();
     await pLimit(inFlight).map(addresses, async (address) => {
       if (signal.aborted) return;
@@ -74,8 +74,8 @@ export function subnetScan(addresses: readonly string[], { clock, knock }: ScanP
         () => true,
         () => false,
       );
-      // `look` reports its own results and errors.
-      if (answers) await look(address).catch(() => undefined);
+      // `inspect` reports its own results and errors.
+      if (answers) await inspect(address).catch(() => undefined);
     });
   };
 }

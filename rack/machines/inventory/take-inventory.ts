@@ -39,10 +39,10 @@ export async function takeInventory(
   let rack: Rack = inventory.facts.reduce(observe, emptyRack);
   if (read === undefined) return { rack, unidentified: [] };
   const unidentified = new Map<string, string>();
-  const looked = new Set<string>();
-  const look = async (address: string) => {
-    if (looked.has(address) || signal.aborted) return;
-    looked.add(address);
+  const inspected = new Set<string>();
+  const inspect = async (address: string) => {
+    if (inspected.has(address) || signal.aborted) return;
+    inspected.add(address);
     try {
       const observation = await read(address, signal);
       rack = observe(rack, {
@@ -57,8 +57,8 @@ export async function takeInventory(
     }
   };
   const known = [...rack.machines.values()].flatMap(({ address }) => address ?? []);
-  await queryEach([...new Set([...known, ...addresses])], look, onProgress);
-  await scan?.(look, signal);
+  await queryEach([...new Set([...known, ...addresses])], inspect, onProgress);
+  await scan?.(inspect, signal);
   for (const machine of rack.machines.values()) if (machine.talos !== undefined) inventory.note(machine);
   return { rack, unidentified: [...unidentified].map(([address, reason]) => ({ address, reason })) };
 }

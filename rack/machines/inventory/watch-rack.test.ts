@@ -125,7 +125,7 @@ describe('watchRack', () => {
 
   it('inspects addresses given by the operator or found by a scan', async () => {
     const leaving = new AbortController();
-    const looked = new Set<string>();
+    const inspected = new Set<string>();
     const clock = new VirtualClock();
     const scan = subnetScan(['10.0.9.1', '10.0.9.2'], {
       clock,
@@ -136,13 +136,13 @@ describe('watchRack', () => {
       addresses: ['10.0.8.8'],
       scan,
       read: (address) => {
-        looked.add(address);
-        if (looked.size === 4) leaving.abort();
+        inspected.add(address);
+        if (inspected.size === 4) leaving.abort();
         return Promise.reject(new Error('it does not say who it is'));
       },
     });
     await watch.scout(seconds(2), leaving.signal);
-    expect([...looked].sort()).toEqual(['10.0.1.1', '10.0.1.2', '10.0.8.8', '10.0.9.2']);
+    expect([...inspected].sort()).toEqual(['10.0.1.1', '10.0.1.2', '10.0.8.8', '10.0.9.2']);
   });
 
   it('bounds the number of spoofed machines without evicting listed or inspected ones', () => {
@@ -174,10 +174,10 @@ describe('watchRack', () => {
   it('does not inspect unlisted machines unless discovery is enabled', async () => {
     const readOf = async (isOpenToAll: boolean) => {
       const leaving = new AbortController();
-      const looked = new Set<string>();
+      const inspected = new Set<string>();
       const clock = new VirtualClock();
       const read = (address: string) => {
-        looked.add(address);
+        inspected.add(address);
         return Promise.reject(new Error('nobody'));
       };
       const { watch } = watching({ clock, read, isOpenToAll });
@@ -185,7 +185,7 @@ describe('watchRack', () => {
       watch.observe({ kind: 'address', mac: mac(7), address: '10.0.0.7' });
       void clock.sleep(seconds(10)).then(() => leaving.abort());
       await watch.scout(seconds(2), leaving.signal);
-      return looked.has('10.0.0.7');
+      return inspected.has('10.0.0.7');
     };
     expect([await readOf(false), await readOf(true)]).toEqual([false, true]);
   });
@@ -210,23 +210,23 @@ describe('watchRack', () => {
     const leaving = new AbortController();
     const clock = new VirtualClock();
     const addresses = Array.from({ length: 98 }, (_, index) => `10.0.8.${index + 1}`);
-    const looks: { readonly address: string; readonly at: number }[] = [];
+    const inspections: { readonly address: string; readonly at: number }[] = [];
     const { watch } = watching({
       clock,
       addresses,
       read: (address) => {
-        looks.push({ address, at: clock.monotonic() });
-        if (looks.length === 150) {
+        inspections.push({ address, at: clock.monotonic() });
+        if (inspections.length === 150) {
           watch.observe({ kind: 'address', mac: mac(1), address: '10.0.9.9' });
         }
-        if (looks.length === 220) leaving.abort();
+        if (inspections.length === 220) leaving.abort();
         return Promise.reject(new Error('nobody'));
       },
     });
     await watch.scout(seconds(2), leaving.signal);
-    expect(new Set(looks.slice(0, 100).map(({ address }) => address)).size).toBe(100);
-    const together = Object.values(Object.groupBy(looks, ({ at }) => at)).map((some = []) => some.length);
-    expect([Math.max(...together), looks[100]?.at]).toEqual([20, 2000]);
-    expect(looks.findIndex(({ address }) => address === '10.0.9.9')).toBe(160);
+    expect(new Set(inspections.slice(0, 100).map(({ address }) => address)).size).toBe(100);
+    const together = Object.values(Object.groupBy(inspections, ({ at }) => at)).map((some = []) => some.length);
+    expect([Math.max(...together), inspections[100]?.at]).toEqual([20, 2000]);
+    expect(inspections.findIndex(({ address }) => address === '10.0.9.9')).toBe(160);
   });
 });

@@ -115,7 +115,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   let rack = emptyRack;
   const lastEmitted = new Map<MachineId, string>();
   const failures = new Map<string, ReadFailure>();
-  const looked = new Set<string>();
+  const inspected = new Set<string>();
   const claimed = new Set<string>();
   /** When an unlisted machine was last inspected, by address. */
   const unlistedReadAt = new Map<string, number>();
@@ -230,7 +230,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     for (const machine of (isNamedUuid ? affectedMachines(rack, macs) : joined).filter(isAbout)) emitChanges(machine);
   };
 
-  const look: InspectAddress = async (address, signal) => {
+  const inspect: InspectAddress = async (address, signal) => {
     const since = moment();
     try {
       const observation = await read(address, signal);
@@ -240,7 +240,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
       else if (isWaiting) skipUntil.set(address, clock.monotonic() + waitingPollInterval(spec));
       else skipUntil.delete(address);
       failures.delete(address);
-      looked.add(address);
+      inspected.add(address);
       learn({ kind: 'talos', observation, since });
       const [mac] = identityMacs(observation);
       const machine = mac === undefined ? undefined : machineWithMac(rack, mac);
@@ -254,7 +254,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
         const isFirstFailure = !failures.has(address);
         const { code, message } = faultFrom(thrown);
         failures.set(address, { code, message });
-        looked.add(address);
+        inspected.add(address);
         if (isFirstFailure) {
           for (const machine of rack.machines.values())
             if (machine.talos !== undefined && addressesOf(machine, moment()).includes(address))
@@ -269,15 +269,15 @@ export function watchRack(options: RackWatchOptions): RackWatch {
   const sweep = async (through: SubnetScan | undefined, isWorthIt: () => boolean, signal: AbortSignal) => {
     while (through !== undefined && !signal.aborted) {
       const isDue = (address: string) => moment() - (unlistedReadAt.get(address) ?? -Infinity) >= unlistedPollInterval;
-      const lookIfDue = async (address: string) => (isDue(address) ? look(address, signal) : undefined);
-      if (isWorthIt()) await through(lookIfDue, signal);
+      const inspectIfDue = async (address: string) => (isDue(address) ? inspect(address, signal) : undefined);
+      if (isWorthIt()) await through(inspectIfDue, signal);
       await clock.sleep(scanInterval, signal);
     }
   };
 
   /** The addresses not inspected yet, however old. No install is planned until each has been inspected. */
   const uninspectedAddresses = (machine: Machine) =>
-    (machine.addresses ?? []).map(({ address }) => address).filter((address) => !looked.has(address));
+    (machine.addresses ?? []).map(({ address }) => address).filter((address) => !inspected.has(address));
 
   const addressesToPoll = () => {
     const now = moment();
@@ -304,13 +304,13 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     rack: () => rack,
     observe: learn,
     lastFailure: (address) => failures.get(address),
-    wasInspected: (address) => looked.has(address),
+    wasInspected: (address) => inspected.has(address),
     leaveToSteps(reserved) {
       for (const address of reserved) leftToStepsUntil.set(address, clock.monotonic() + memberPollInterval(spec));
     },
     look(address, signal) {
       leftToStepsUntil.set(address, clock.monotonic() + stepPollGrace);
-      return look(address, signal);
+      return inspect(address, signal);
     },
     async scout(every, signal) {
       const inFlight = new Map<string, Promise<unknown>>();
@@ -330,10 +330,10 @@ export function watchRack(options: RackWatchOptions): RackWatch {
         for (const address of next.slice(0, pollBatchSize)) {
           queue.delete(address);
           queue.add(address);
-          const looking = look(address, signal).catch(() => undefined);
+          const search = inspect(address, signal).catch(() => undefined);
           inFlight.set(
             address,
-            looking.finally(() => inFlight.delete(address)),
+            search.finally(() => inFlight.delete(address)),
           );
         }
         await clock.sleep(share > minPollInterval ? share : minPollInterval, signal);

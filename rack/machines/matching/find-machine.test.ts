@@ -32,7 +32,7 @@ function find(
   twin?: Machine,
   lastReading?: Machine['lastReading'],
 ) {
-  const asked: string[] = [];
+  const requests: string[] = [];
   const machine: Machine = {
     id: machineIdOf(mac(1)),
     macs: [mac(1)],
@@ -44,13 +44,13 @@ function find(
     spec: { machines: [entry], network: { vip: '10.0.0.10' } } as unknown as RackSpec,
     rack: () => ({ machines: new Map(machines.map((one) => [one.id, one])) }),
     look: async (address) => {
-      asked.push(address);
+      requests.push(address);
       const found = answers[address];
       if (found === undefined) throw unreachable({ at: address });
       return found;
     },
   });
-  return { asked, found: finder(entry, new AbortController().signal) };
+  return { asked: requests, found: finder(entry, new AbortController().signal) };
 }
 
 describe('machineFinder', () => {
@@ -65,9 +65,9 @@ describe('machineFinder', () => {
 
   it('never queries the VIP, even if the machine was last seen there', async () => {
     const answers = Object.fromEntries(['10.0.0.10', '10.0.0.11'].map((at) => [at, answer(at, mac(1))]));
-    const { asked, found } = find(answers, '10.0.0.10');
+    const { asked: requests, found } = find(answers, '10.0.0.10');
     expect(await found).toMatchObject({ address: '10.0.0.11' });
-    expect(asked).toEqual(['10.0.0.11']);
+    expect(requests).toEqual(['10.0.0.11']);
   });
 
   it('rejects a response from another machine', async () => {
@@ -96,8 +96,8 @@ describe('machineFinder', () => {
   it('queries no address if two machines match the entry', async () => {
     const lastReading = { at: 1, observation: answer('10.0.0.12', mac(1)) };
     const twin = { id: machineIdOf(mac(2)), macs: [mac(1), mac(2)], lastReading };
-    const { asked, found } = find({}, undefined, twin, lastReading);
+    const { asked: requests, found } = find({}, undefined, twin, lastReading);
     await expect(found).rejects.toMatchObject({ code: 'installer/machine-held' });
-    expect(asked).toEqual([]);
+    expect(requests).toEqual([]);
   });
 });

@@ -36,27 +36,27 @@ export function machineFinder({
       entry.address,
     ]);
     const bugs: Fault[] = [];
-    const silent: string[] = [];
+    const unreachable: string[] = [];
     const reasons: string[] = [];
     const answers = [...addresses].map(async (address) => {
       const observation = await look(address, signal).catch((thrown: unknown) => {
         const fault = faultFrom(thrown);
         if (fault.kind === 'bug') bugs.push(fault);
-        else if (fault.code === 'talos/unreachable') silent.push(address);
+        else if (fault.code === 'talos/unreachable') unreachable.push(address);
         else reasons.push(fault.message);
         throw fault;
       });
       const macs = observation.links.filter((link) => link.isPhysical).map((link) => link.mac);
       if (!matchesEntry(entry, { macs, ...(observation.uuid === undefined ? {} : { uuid: observation.uuid }) })) {
         reasons.push(`a different machine (${macs.join(' ')}) responds at ${address}`);
-        throw machineUnreachable({ name: entry.name, silent, reasons });
+        throw machineUnreachable({ name: entry.name, silent: unreachable, reasons });
       }
       return observation;
     });
     const first = await Promise.any(answers).catch((thrown: unknown) => {
       if (bugs[0] !== undefined) throw bugs[0];
       throw machineUnreachable(
-        { name: entry.name, silent: silent.toSorted(), reasons: reasons.toSorted() },
+        { name: entry.name, silent: unreachable.toSorted(), reasons: reasons.toSorted() },
         { cause: thrown },
       );
     });

@@ -22,7 +22,7 @@ export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): Dis
   const { except = [] } = selector;
   // Talos lists a disk before its symlinks, so a disk with an unknown slot may be in any slot.
   const isForStorage = (disk: Disk) =>
-    except.some((wish) => matchesDisk(disk.slot === undefined ? { ...wish, slot: undefined } : wish, disk));
+    except.some((selector) => matchesDisk(disk.slot === undefined ? { ...selector, slot: undefined } : selector, disk));
   const matching = candidates.filter((disk) => matchesDisk(selector, disk) && !isForStorage(disk));
   const [disk] = matching;
   if (disk === undefined) return { kind: 'none', disks: candidates };
@@ -32,8 +32,8 @@ export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): Dis
 }
 
 /** The disks that currently match the storage selectors. An install never writes to them. */
-export const storageDisks = (wishes: readonly DiskMatch[], disks: readonly Disk[]): readonly Disk[] =>
-  disks.filter((disk) => wishes.some((wish) => matchesDisk(wish, disk)));
+export const storageDisks = (selectors: readonly DiskMatch[], disks: readonly Disk[]): readonly Disk[] =>
+  disks.filter((disk) => selectors.some((selector) => matchesDisk(selector, disk)));
 
 /** The selector key that uniquely identifies this disk within its machine; `undefined` if there is none. */
 export function uniqueDiskKey(disk: Disk, disks: readonly Disk[]): 'serial' | 'wwid' | undefined {

@@ -137,7 +137,11 @@ describe('one spoofed packet', () => {
       links: [{ name: 'eth0', mac: mac(last), isUp: true, isPhysical: true }],
     },
   });
-  const silent = (last: number): Fact => ({ kind: 'silent', id: machineIdOf(mac(last)), address: `10.0.0.${last}` });
+  const unreachable = (last: number): Fact => ({
+    kind: 'silent',
+    id: machineIdOf(mac(last)),
+    address: `10.0.0.${last}`,
+  });
   const both = entry('both', { mac: mac(1), uuid: uuidOf(1) });
   const byMac = entry('by-mac', { mac: mac(2) });
   const byUuid = entry('by-uuid', { uuid: uuidOf(3) });
@@ -149,7 +153,7 @@ describe('one spoofed packet', () => {
   it.each([
     ['has requested a boot', own.map((last) => boot(last, uuidOf(last)))],
     ['answers', own.map((last) => talos(last, uuidOf(last)))],
-    ['is rebooting', [...own.map((last) => talos(last, uuidOf(last))), ...own.map(silent)]],
+    ['is rebooting', [...own.map((last) => talos(last, uuidOf(last))), ...own.map(unreachable)]],
   ])('never holds a machine that %s', (_, facts) => {
     for (const claim of claims) {
       const rack = [...facts, claim].reduce(observe, emptyRack);
@@ -169,11 +173,11 @@ describe('one spoofed packet', () => {
   });
 
   it('holds the first responder of two machines with the same UUID until the other has had time to boot', () => {
-    const asked = [boot(9, uuidOf(3)), boot(3, uuidOf(3)), talos(3, uuidOf(3))].map((fact, at) => ({
+    const facts = [boot(9, uuidOf(3)), boot(3, uuidOf(3)), talos(3, uuidOf(3))].map((fact, at) => ({
       ...fact,
       at: at * 1000,
     }));
-    const rack = asked.reduce(observe, emptyRack);
+    const rack = facts.reduce(observe, emptyRack);
     expect(resolveMachine(byUuid, spec, rack)).toMatchObject({
       kind: 'held',
       reason: expect.stringMatching(/another machine .*:09.* has the same UUID/) as string,

@@ -27,7 +27,7 @@ const disk: Disk = {
 };
 
 /** A machine that matches no entry, with this much memory or an unknown amount. */
-const stranger = (last: number, memoryGiB?: number, more: Partial<TalosObservation> = {}): Machine => ({
+const unknownMachine = (last: number, memoryGiB?: number, more: Partial<TalosObservation> = {}): Machine => ({
   id: machineIdOf(mac(last)),
   macs: [mac(last)],
   address: `10.0.0.${200 + last}`,
@@ -56,7 +56,7 @@ const chosenOf = ({ machines }: RackSpec) =>
 
 describe('selectClassMachines', () => {
   it('selects matching machines and assigns names and addresses regardless of boot order', () => {
-    const machines = [stranger(3, 512), stranger(1, 256), stranger(2, 64)];
+    const machines = [unknownMachine(3, 512), unknownMachine(1, 256), unknownMachine(2, 64)];
     fc.assert(
       fc.property(fc.shuffledSubarray(machines, { minLength: 3 }), (order) => {
         const { spec, waiting } = selectClassMachines(specWith(), rackOf(...order), now);
@@ -71,10 +71,14 @@ describe('selectClassMachines', () => {
   });
 
   it('waits if too few match and does not guess if too many do', () => {
-    const few = selectClassMachines(specWith(), rackOf(stranger(1, 256)), now);
+    const few = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256)), now);
     expect(chosenOf(few.spec)).toEqual([]);
     expect(few.waiting.get('big')).toBe('found 1 of 2 machines');
-    const many = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256), stranger(3, 256)), now);
+    const many = selectClassMachines(
+      specWith(),
+      rackOf(unknownMachine(1, 256), unknownMachine(2, 256), unknownMachine(3, 256)),
+      now,
+    );
     expect(chosenOf(many.spec)).toEqual([]);
     expect(many.waiting.get('big')).toMatch(/^3 machines match, but the class needs 2/);
   });
@@ -86,31 +90,35 @@ describe('selectClassMachines', () => {
       addresses: '10.0.0.60-10.0.0.69',
     };
     const spec = specWith({ big, nvme });
-    const both = stranger(1, 256);
-    const choice = selectClassMachines(spec, rackOf(both, stranger(2, 256)), now);
+    const both = unknownMachine(1, 256);
+    const choice = selectClassMachines(spec, rackOf(both, unknownMachine(2, 256)), now);
     expect(chosenOf(choice.spec)).toEqual([]);
     expect(reasonToHold(both, spec, rackOf(both))).toBe('it matches the classes big and nvme, but must match only one');
     expect(bootIntent(both, { spec, rack: rackOf(both), isInstalled: () => false })).toMatchObject({ kind: 'hold' });
   });
 
   it('does not select by an unknown fact', () => {
-    const dark = stranger(1);
-    const { spec } = selectClassMachines(specWith(), rackOf(dark, stranger(2, 256)), now);
+    const dark = unknownMachine(1);
+    const { spec } = selectClassMachines(specWith(), rackOf(dark, unknownMachine(2, 256)), now);
     expect(chosenOf(spec)).toEqual([]);
     expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(/not yet known whether it matches class big/);
   });
 
   it('never selects a listed machine, an installed one, or one with the MAC address of an entry', () => {
     const [entry] = specWith().machines;
-    const named = { ...stranger(1, 256), macs: [entry!.mac!], uuid: '11111111-2222-3333-4444-555555555555' };
-    const installed = stranger(2, 256, { mode: 'configured' });
-    const { waiting } = selectClassMachines(specWith(), rackOf(named, installed, stranger(3, 256)), now);
+    const named = { ...unknownMachine(1, 256), macs: [entry!.mac!], uuid: '11111111-2222-3333-4444-555555555555' };
+    const installed = unknownMachine(2, 256, { mode: 'configured' });
+    const { waiting } = selectClassMachines(specWith(), rackOf(named, installed, unknownMachine(3, 256)), now);
     expect(waiting.get('big')).toBe('found 1 of 2 machines');
   });
 
   it('keeps the current addresses for a class with DHCP', () => {
     const dhcp = { ...big, addresses: undefined, network: { dhcp: true } };
-    const { spec } = selectClassMachines(specWith({ big: dhcp }), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(
+      specWith({ big: dhcp }),
+      rackOf(unknownMachine(1, 256), unknownMachine(2, 256)),
+      now,
+    );
     expect(chosenOf(spec).map(([, , address]) => address)).toEqual(['10.0.0.201', '10.0.0.202']);
   });
 });
@@ -125,11 +133,11 @@ describe('a candidate for a class', () => {
     expect(intent(talosless(1), exampleSpec())).toEqual({
       kind: 'hold',
       reason: 'it is not in the rack file',
-      isStranger: true,
+      isUnknownMachine: true,
     });
-    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);
     expect(intent(talosless(9), spec)).toMatchObject({ kind: 'hold' });
-    expect(intent(stranger(9, 256), spec)).toMatchObject({
+    expect(intent(unknownMachine(9, 256), spec)).toMatchObject({
       kind: 'hold',
       reason: 'it matches class big, which is full (count: 2)',
     });
@@ -137,7 +145,7 @@ describe('a candidate for a class', () => {
 
   it('delays selection while it is booting Talos and not yet inspected', () => {
     const booted = { ...talosless(3), boot: { firmware: 'uefi-http', offered: 'http://10.0.0.2/talos-amd64.efi' } };
-    const [one, two] = [stranger(1, 256), stranger(2, 256)];
+    const [one, two] = [unknownMachine(1, 256), unknownMachine(2, 256)];
     expect(selectClassMachines(specWith(), rackOf(one, two), now).waiting.size).toBe(0);
     const { spec, waiting } = selectClassMachines(specWith(), rackOf(one, two, booted), now);
     expect(spec.machines).toEqual(specWith().machines);
@@ -145,24 +153,24 @@ describe('a candidate for a class', () => {
   });
 
   it('delays selection for a day while it is unreachable', () => {
-    const [one, two] = [stranger(1, 256), stranger(2, 256)];
-    const silent = (hoursAgo: number, memoryGiB = 256, more: Partial<TalosObservation> = {}): Machine => {
-      const { talos, ...machine } = stranger(3, memoryGiB, more);
+    const [one, two] = [unknownMachine(1, 256), unknownMachine(2, 256)];
+    const unreachable = (hoursAgo: number, memoryGiB = 256, more: Partial<TalosObservation> = {}): Machine => {
+      const { talos, ...machine } = unknownMachine(3, memoryGiB, more);
       const at = now - hoursAgo * 3_600_000;
       return { ...machine, lastSeen: at, lastReading: { at, observation: talos! } };
     };
     const reasonWith = (third: Machine) =>
       selectClassMachines(specWith(), rackOf(one, two, third), now).waiting.get('big');
-    expect(reasonWith(silent(1))).toMatch(/^2 machines match, as did 52:54:00:00:10:03 within the last day/);
-    expect(reasonWith(silent(25))).toBeUndefined();
-    expect(reasonWith(silent(1, 64))).toBeUndefined();
-    expect(reasonWith(silent(1, 256, { mode: 'configured' }))).toBeUndefined();
+    expect(reasonWith(unreachable(1))).toMatch(/^2 machines match, as did 52:54:00:00:10:03 within the last day/);
+    expect(reasonWith(unreachable(25))).toBeUndefined();
+    expect(reasonWith(unreachable(1, 64))).toBeUndefined();
+    expect(reasonWith(unreachable(1, 256, { mode: 'configured' }))).toBeUndefined();
   });
 
   it('boots from disk once it is selected and installed', () => {
-    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
-    const rack = rackOf(stranger(1));
-    expect(bootIntent(stranger(1), { spec, rack, isInstalled: () => true })).toEqual({
+    const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);
+    const rack = rackOf(unknownMachine(1));
+    expect(bootIntent(unknownMachine(1), { spec, rack, isInstalled: () => true })).toEqual({
       kind: 'local-disk',
       machine: 'big-1',
     });
@@ -176,20 +184,20 @@ describe('restoreClassMachines', () => {
     rackMemory({ entries, pastOf: () => ({ uncertain: false, confirmed: false }), append: async () => undefined });
 
   it('restores the machines of an approved plan even if they are unreachable', () => {
-    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);
     const recalled = restoreClassMachines(specWith(), memoryOf(entriesOf(spec)), { withRemoved: false });
     expect(recalled.machines).toEqual(spec.machines);
     expect(settingsOf(recalled)).toEqual(settingsOf(spec));
-    expect(selectClassMachines(recalled, rackOf(stranger(5, 999)), now).spec).toBe(recalled);
+    expect(selectClassMachines(recalled, rackOf(unknownMachine(5, 999)), now).spec).toBe(recalled);
   });
 
   it('gives the slot of a removed machine to another one until it is released', () => {
-    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);
     const removed = { record: { type: 'machine.removed', machine: 'big-1', macs: [mac(1)] } };
     const entries = [...entriesOf(spec), removed] as ReturnType<typeof entriesOf>;
     const recalled = restoreClassMachines(specWith(), memoryOf(entries), { withRemoved: false });
     expect(chosenOf(recalled)).toEqual([['big-2', mac(2), '10.0.0.51']]);
-    const replaced = selectClassMachines(recalled, rackOf(stranger(2, 256), stranger(3, 256)), now).spec;
+    const replaced = selectClassMachines(recalled, rackOf(unknownMachine(2, 256), unknownMachine(3, 256)), now).spec;
     expect(chosenOf(replaced)).toContainEqual(['big-1', mac(3), '10.0.0.50']);
     // From then on the name belongs to another machine.
     const since = [...entries, ...entriesOf(replaced)];
@@ -199,7 +207,7 @@ describe('restoreClassMachines', () => {
   });
 
   it('restores nothing for a deleted class or from a journal without a plan', () => {
-    const { spec } = selectClassMachines(specWith(), rackOf(stranger(1, 256), stranger(2, 256)), now);
+    const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);
     expect(
       restoreClassMachines(exampleSpec(), memoryOf(entriesOf(spec)), { withRemoved: false }).machines,
     ).toHaveLength(2);

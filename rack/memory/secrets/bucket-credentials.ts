@@ -33,7 +33,7 @@ export async function saveBucketCredentials(
   login: BucketCredentials,
   files: Files,
 ): Promise<string> {
-  const sealed = encryptedFileIn(place);
-  await writeEncrypted(sealed, login, files);
-  return sealed.path;
+  const encryptedFile = encryptedFileIn(place);
+  await writeEncrypted(encryptedFile, login, files);
+  return encryptedFile.path;
 }

@@ -70,9 +70,9 @@ describe('an installer run', () => {
     const sink = new PassThrough();
     const output = text(sink);
     const input = Object.assign(new PassThrough(), { isTTY: false });
-    const face = createRenderer({ kind, out: sink, err: sink, input, clock, isUtf8: true, hasColour: false });
-    for (const event of events) face.show({ ...event, at: clock.now().toISOString() });
-    await face.close();
+    const renderer = createRenderer({ kind, out: sink, err: sink, input, clock, isUtf8: true, hasColour: false });
+    for (const event of events) renderer.show({ ...event, at: clock.now().toISOString() });
+    await renderer.close();
     sink.end();
     return output;
   };
@@ -114,14 +114,14 @@ describe('an installer run', () => {
     const config = renderMachineConfig({ ...exampleRequest('controlplane'), secrets: opened });
     const quotes = config.match(/[^]{1,3000}/g)!;
     expect(quotes.flatMap(leaksIn).length).toBeGreaterThan(9);
-    let asked = 0;
+    let requestCount = 0;
     const server: TalosServer = await serveTalos({
       authority: opened.osCa,
       demandsClientCertificate: false,
       clock,
       machine: {
         applyConfiguration: (_, answer) =>
-          answer({ code: status.INVALID_ARGUMENT, details: `cannot read "${quotes[asked++] ?? ''}"` }),
+          answer({ code: status.INVALID_ARGUMENT, details: `cannot read "${quotes[requestCount++] ?? ''}"` }),
       },
     });
     const step = (_: string, at: number): Step => ({
@@ -149,16 +149,16 @@ describe('an installer run', () => {
   });
 
   it('leaks no secret when its files are corrupt, swapped or readable by others', async () => {
-    const sealed = files.contents.get(paths.sealed)!;
+    const encrypted = files.contents.get(paths.sealed)!;
     const identity = files.contents.get(paths.identity)!;
     const plain = await decryptSecrets(
-      new TextDecoder().decode(sealed.bytes),
+      new TextDecoder().decode(encrypted.bytes),
       new TextDecoder().decode(identity.bytes).trim(),
     );
     expect(parseSecretsFile(plain)).toEqual(await secrets.read());
     const bytes = (content: string) => ({ bytes: new TextEncoder().encode(content), mode: 0o600 });
     const spoilt: [code: string, change: () => void][] = [
-      ['installer/secrets-too-open', () => files.contents.set(paths.sealed, { ...sealed, mode: 0o644 })],
+      ['installer/secrets-too-open', () => files.contents.set(paths.sealed, { ...encrypted, mode: 0o644 })],
       ['installer/secrets-too-open', () => files.contents.set(paths.identity, { ...identity, mode: 0o640 })],
       ['talos/secrets-locked', () => files.contents.set(paths.sealed, bytes(plain))],
       ['talos/secrets-locked', () => files.contents.set(paths.identity, bytes('AGE-SECRET-KEY-1CANARY\n'))],
@@ -182,7 +182,7 @@ describe('an installer run', () => {
       ]);
       expect(failed).toMatchObject([{ fault: { code } }]);
       expect(leaksIn(dumpThrown(failed))).toEqual([]);
-      files.contents.set(paths.sealed, sealed).set(paths.identity, identity);
+      files.contents.set(paths.sealed, encrypted).set(paths.identity, identity);
     }
     for (const seen of await shown()) expect(leaksIn(seen)).toEqual([]);
   });

@@ -8,24 +8,24 @@ import { clusterSecrets } from './cluster-secrets.ts';
 const path = '/state/secrets.age';
 const identityPath = '/config/age.key';
 
-function site(files = new MemoryFiles()) {
+function setUp(files = new MemoryFiles()) {
   const random = { bytes: (count: number) => crypto.getRandomValues(new Uint8Array(count)) };
   return { files, secrets: clusterSecrets({ path, identityPath, files, clock: new VirtualClock(), random }) };
 }
 
 describe('clusterSecrets', () => {
   it('is empty until generated, then returns the same secrets in every run', async () => {
-    const { files, secrets } = site();
+    const { files, secrets } = setUp();
     expect(await secrets.read()).toBeUndefined();
     expect(await secrets.keys()).toBeUndefined();
     await secrets.mint();
     const minted = await secrets.read();
-    expect(await site(files).secrets.read()).toEqual(minted);
+    expect(await setUp(files).secrets.read()).toEqual(minted);
     expect(files.contents.get(path)?.mode).toBe(0o600);
     expect(files.contents.get(identityPath)?.mode).toBe(0o600);
-    const sealed = (await files.readText(path)) ?? '';
-    expect(sealed).toContain('BEGIN AGE ENCRYPTED FILE');
-    expect(sealed).not.toContain(minted?.clusterSecret);
+    const encrypted = (await files.readText(path)) ?? '';
+    expect(encrypted).toContain('BEGIN AGE ENCRYPTED FILE');
+    expect(encrypted).not.toContain(minted?.clusterSecret);
   });
 
   it('discards client keys issued while the clock was ahead once it is corrected', async () => {
@@ -39,36 +39,36 @@ describe('clusterSecrets', () => {
   });
 
   it('encrypts to an existing identity without modifying it', async () => {
-    const first = site();
+    const first = setUp();
     await first.secrets.mint();
     const identity = `# created: 2026-01-01\n${(await first.files.readText(identityPath)) ?? ''}`;
-    const second = site();
+    const second = setUp();
     await second.files.writeAtomically(identityPath, identity, 0o600);
     await second.secrets.mint();
     expect(await second.files.readText(identityPath)).toBe(identity);
-    expect(await site(second.files).secrets.read()).toBeDefined();
+    expect(await setUp(second.files).secrets.read()).toBeDefined();
   });
 
   it.each([path, identityPath])('rejects %s if others can read it', async (open) => {
-    const { files, secrets } = site();
+    const { files, secrets } = setUp();
     await secrets.mint();
     files.contents.set(open, { ...files.contents.get(open)!, mode: 0o640 });
     const refusal = { code: 'installer/secrets-too-open', exitCode: 3, remedy: `Run: chmod 600 ${open}` };
-    await expect(site(files).secrets.read()).rejects.toMatchObject(refusal);
-    await expect(site(files).secrets.certificates()).rejects.toMatchObject(refusal);
+    await expect(setUp(files).secrets.read()).rejects.toMatchObject(refusal);
+    await expect(setUp(files).secrets.certificates()).rejects.toMatchObject(refusal);
   });
 
   const list = '/state/certificates.signed';
-  const sealedSite = async () => {
-    const made = site();
-    await made.secrets.seal(await smallSecrets(new VirtualClock()));
+  const setUpWithSecrets = async () => {
+    const made = setUp();
+    await made.secrets.encryptAndSave(await smallSecrets(new VirtualClock()));
     return made;
   };
-  const certificatesOf = async (files: MemoryFiles) => site(files).secrets.certificates();
+  const certificatesOf = async (files: MemoryFiles) => setUp(files).secrets.certificates();
 
   it('returns the certificates without decrypting, and no secret', async () => {
-    expect(await site().secrets.certificates()).toBeUndefined();
-    const { files, secrets } = await sealedSite();
+    expect(await setUp().secrets.certificates()).toBeUndefined();
+    const { files, secrets } = await setUpWithSecrets();
     const { osCa, kubernetesCa, etcdCa, aggregatorCa } = (await secrets.read())!;
     const shown = Object.fromEntries(
       Object.entries({ osCa, kubernetesCa, etcdCa, aggregatorCa }).map(([name, { crt }]) => [name, { crt }]),
@@ -79,10 +79,10 @@ describe('clusterSecrets', () => {
   });
 
   it('decrypts the secrets and rebuilds the list if it is missing, corrupt or for other secrets', async () => {
-    const { files, secrets } = await sealedSite();
+    const { files, secrets } = await setUpWithSecrets();
     const truth = await secrets.certificates();
     const good = (await files.readText(list))!;
-    const foreign = (await (await sealedSite()).files.readText(list))!;
+    const foreign = (await (await setUpWithSecrets()).files.readText(list))!;
     const signature = good.slice(0, good.indexOf('\n'));
     for (const bad of [
       '',
@@ -101,24 +101,24 @@ describe('clusterSecrets', () => {
   });
 
   it('returns no certificates for secrets that cannot be decrypted or have expired', async () => {
-    const { files } = await sealedSite();
+    const { files } = await setUpWithSecrets();
     const later = Object.assign(new VirtualClock(), { now: () => new Date('2040-01-01') });
     const random = { bytes: () => new Uint8Array() };
     const old = clusterSecrets({ path, identityPath, files, clock: later, random });
     await expect(old.certificates()).rejects.toMatchObject({ code: 'talos/authority-expired' });
     await expect(old.read()).rejects.toMatchObject({ code: 'talos/authority-expired' });
-    files.contents.set(identityPath, (await sealedSite()).files.contents.get(identityPath)!);
+    files.contents.set(identityPath, (await setUpWithSecrets()).files.contents.get(identityPath)!);
     await expect(certificatesOf(files)).rejects.toMatchObject({ code: 'talos/secrets-locked' });
     files.contents.delete(identityPath);
     await expect(certificatesOf(files)).rejects.toMatchObject({ code: 'installer/identity-missing' });
   });
 
   it('reports a missing identity and never encrypts to a key file without one', async () => {
-    const { files, secrets } = site();
+    const { files, secrets } = setUp();
     await secrets.mint();
     files.contents.delete(identityPath);
-    await expect(site(files).secrets.read()).rejects.toMatchObject({ code: 'installer/identity-missing' });
-    const other = site();
+    await expect(setUp(files).secrets.read()).rejects.toMatchObject({ code: 'installer/identity-missing' });
+    const other = setUp();
     await other.files.writeAtomically(identityPath, 'not an identity\n', 0o600);
     await expect(other.secrets.mint()).rejects.toMatchObject({ code: 'installer/identity-missing' });
     expect(await other.files.readText(identityPath)).toBe('not an identity\n');

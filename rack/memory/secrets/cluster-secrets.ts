@@ -25,7 +25,7 @@ export interface ClusterSecrets {
    * Encrypts and stores the secrets of an existing cluster. Throws the faults of `read`, and faults for invalid
    * secrets.
    */
-  seal(secrets: TalosSecrets): Promise<void>;
+  encryptAndSave(secrets: TalosSecrets): Promise<void>;
   /** An admin client certificate for the Talos API, issued once per process; `undefined` before `mint`. */
   keys(): Promise<TalosKeys | undefined>;
   /** The CA rotation in progress, if any. Throws the same faults as `read`. */
@@ -46,24 +46,24 @@ export interface ClusterSecretsOptions {
 
 export function clusterSecrets({ path, identityPath, files, clock, random }: ClusterSecretsOptions): ClusterSecrets {
   let decrypted: TalosSecrets | undefined;
-  let keysAskedAt = 0;
+  let keysRequestedAt = 0;
   let keys: Promise<TalosKeys> | undefined;
   const list = certificateList(dirname(path), { files, clock });
 
   const rotationPath = `${dirname(path)}/rotation.age`;
 
   const readEncryptedFile = async (file = path): Promise<EncryptedSecrets | undefined> => {
-    const sealed = await readPrivate(file, files);
-    if (sealed === undefined) return undefined;
+    const encrypted = await readPrivate(file, files);
+    if (encrypted === undefined) return undefined;
     const identities = await readIdentities(identityPath, files);
     if (identities.length === 0) throw identityMissing({ path, identityPath });
-    return { sealed, identities };
+    return { sealed: encrypted, identities };
   };
 
-  const decrypt = async ({ sealed, identities }: EncryptedSecrets) => {
+  const decrypt = async ({ sealed: encrypted, identities }: EncryptedSecrets) => {
     const { decryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
     const { parseSecretsFile } = await import('../../../talos/keys/secrets/secrets-file.ts');
-    const secrets = parseSecretsFile(await decryptSecrets(sealed, identities.join('\n')));
+    const secrets = parseSecretsFile(await decryptSecrets(encrypted, identities.join('\n')));
     checkSecrets(secrets, clock);
     decrypted = secrets;
     return secrets;
@@ -75,16 +75,16 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
     return found && decrypt(found);
   };
 
-  const seal = async (secrets: TalosSecrets) => {
+  const encryptAndSave = async (secrets: TalosSecrets) => {
     checkSecrets(secrets, clock);
     const { encryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
     const { renderSecretsFile } = await import('../../../talos/keys/secrets/secrets-file.ts');
     const identity = await ensureIdentity(path, identityPath, files);
     const identities = await readIdentities(identityPath, files);
-    const sealed = await encryptSecrets(renderSecretsFile(secrets), identity);
-    await files.writeAtomically(path, sealed, 0o600);
+    const encrypted = await encryptSecrets(renderSecretsFile(secrets), identity);
+    await files.writeAtomically(path, encrypted, 0o600);
     [decrypted, keys] = [undefined, undefined];
-    await list.keep(certificatesOf(secrets), { sealed, identities });
+    await list.keep(certificatesOf(secrets), { sealed: encrypted, identities });
   };
 
   const rotation = async () => {
@@ -109,9 +109,9 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
     },
     async mint() {
       const { createSecrets } = await import('../../../talos/keys/secrets/create-secrets.ts');
-      await seal(await createSecrets({ clock, random }));
+      await encryptAndSave(await createSecrets({ clock, random }));
     },
-    seal,
+    encryptAndSave,
     rotation,
     async saveRotation(next) {
       const { encryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
@@ -127,8 +127,8 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
       const secrets = await read();
       if (secrets === undefined) return undefined;
       // After the clock is set back, the cached certificate and its CA may not be valid yet.
-      if (clock.now().getTime() < keysAskedAt) keys = undefined;
-      keysAskedAt = clock.now().getTime();
+      if (clock.now().getTime() < keysRequestedAt) keys = undefined;
+      keysRequestedAt = clock.now().getTime();
       keys ??= import('../../../talos/keys/certificates/client-certificate.ts').then(async ({ createAdminKeys }) =>
         createAdminKeys(trustingBoth(secrets, await rotation()), { clock, random }),
       );

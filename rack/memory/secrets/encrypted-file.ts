@@ -16,11 +16,11 @@ export async function readEncrypted(
   { path, identityPath }: EncryptedFile,
   files: Pick<Files, 'mode' | 'readText'>,
 ): Promise<unknown> {
-  const sealed = await readPrivate(path, files);
-  if (sealed === undefined) return undefined;
+  const encrypted = await readPrivate(path, files);
+  if (encrypted === undefined) return undefined;
   const identities = await readIdentities(identityPath, files);
   if (identities.length === 0) throw identityMissing({ path, identityPath });
-  return JSON.parse(await decryptSecrets(sealed, identities.join('\n')));
+  return JSON.parse(await decryptSecrets(encrypted, identities.join('\n')));
 }
 
 /** Encrypts the content and replaces the file. Generates an identity if there is none. */

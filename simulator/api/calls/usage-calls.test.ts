@@ -14,8 +14,13 @@ const call = { roles: [], signal: new AbortController().signal, afterReply: () =
 const request = <Name extends 'diskUsage' | 'mounts'>(name: Name) => usageCalls(lone.node)[name]!;
 
 it('reports a directory after its contents, with their total size', async () => {
-  const wish = { paths: ['/sys', '/absent'], all: true, recursionDepth: 0, $typeName: 'machine.DiskUsageRequest' };
-  const told = await Array.fromAsync(request('diskUsage')(wish as never, call));
+  const usageRequest = {
+    paths: ['/sys', '/absent'],
+    all: true,
+    recursionDepth: 0,
+    $typeName: 'machine.DiskUsageRequest',
+  };
+  const told = await Array.fromAsync(request('diskUsage')(usageRequest as never, call));
   const [variable, ...folders] = told.slice(0, -1);
   expect(variable?.name).toMatch(/^\/sys\/firmware\/efi\/efivars\/Loader/);
   const total = folders.at(-1);

@@ -45,8 +45,8 @@ export function usageCalls(node: TalosNode): UsageHandlers {
 
     async *diskUsage({ paths, all, recursionDepth }) {
       const files = [...filesOf(node)];
-      for (const asked of paths) {
-        const root = asked === '/' ? '' : asked.replace(/\/+$/, '');
+      for (const request of paths) {
+        const root = request === '/' ? '' : request.replace(/\/+$/, '');
         const inside = (path: string, top: string) => path === top || path.startsWith(`${top}/`);
         if (!files.some(([path]) => path === root)) {
           yield { name: root, relativeName: root, error: `lstat ${root}: no such file or directory` };

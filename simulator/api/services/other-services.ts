@@ -22,9 +22,9 @@ export function storageHandlers(node: TalosNode): TalosHandlers<typeof StorageSe
         const partitions = disks.flatMap((disk) =>
           disk.signatures.filter(({ partition }) => partition > 0).map(({ partition }) => ({ disk, partition })),
         );
-        const whole = disks.find(({ hardware }) => hardware.name === device);
+        const wholeDisk = disks.find(({ hardware }) => hardware.name === device);
         const part = partitions.find(({ disk, partition }) => disk.partitionName(partition) === device);
-        const disk = whole ?? part?.disk;
+        const disk = wholeDisk ?? part?.disk;
         if (disk === undefined) throw noDisk(device);
         const volume = skipVolumeCheck ? undefined : volumeOn(node, disk, part?.partition);
         if (volume !== undefined) {

@@ -93,19 +93,19 @@ export async function runFlux(store: KubeStore, options: FluxOptions): Promise<v
     const messages = outcome.conditions.map(({ message }) => message).join();
     const isDone = hasLasted(`${object.metadata.uid ?? ''}#${generation ?? 0}${messages}`, outcome.ready);
     const isProgressing = outcome.ready && !isDone;
-    const conditions = (isProgressing ? outcome.onTheWay : outcome.conditions).map((one) => ({
+    const conditions = (isProgressing ? outcome.inProgress : outcome.conditions).map((one) => ({
       ...one,
       observedGeneration: generation,
     }));
     // An earlier artifact and its condition are retained.
-    const kept = before.filter((one) => dig(one, 'type') === 'ArtifactInStorage' && !isDone);
+    const retained = before.filter((one) => dig(one, 'type') === 'ArtifactInStorage' && !isDone);
     write(
       store,
       object,
       {
         ...(isProgressing ? {} : outcome.status),
         observedGeneration: isDone || (!outcome.ready && outcome.seen) ? generation : seen,
-        conditions: [...conditions, ...kept],
+        conditions: [...conditions, ...retained],
       },
       manager,
       now,

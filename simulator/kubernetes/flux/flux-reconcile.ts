@@ -10,10 +10,10 @@ export interface FluxCondition {
 
 /**
  * The result of one reconciliation, with the conditions and messages of source-controller and kustomize-controller 1.9.
- * `onTheWay` holds the conditions shown while a successful reconciliation is in progress.
+ * `inProgress` holds the conditions shown while a successful reconciliation is in progress.
  */
 export type Outcome = { readonly status: object; readonly conditions: readonly FluxCondition[] } & (
-  | { readonly ready: true; readonly onTheWay: readonly FluxCondition[] }
+  | { readonly ready: true; readonly inProgress: readonly FluxCondition[] }
   /** `seen`: the object is stalled and is not retried until it changes. */
   | { readonly ready: false; readonly seen?: true }
 );
@@ -31,9 +31,9 @@ const notReady = (reason: string, message: string): FluxCondition => ({
   message,
 });
 const retried = (message: string) => isTrue('Reconciling', 'ProgressingWithRetry', message);
-const progressing = (doing: string, said = doing): FluxCondition[] => [
+const progressing = (doing: string, message = doing): FluxCondition[] => [
   isTrue('Reconciling', 'Progressing', doing),
-  { type: 'Ready', status: 'Unknown', reason: 'Progressing', message: said },
+  { type: 'Ready', status: 'Unknown', reason: 'Progressing', message },
 ];
 
 /** Reconciles a source without fetching anything. A URL that contains `missing` is reported as not found. */
@@ -85,10 +85,10 @@ export function fetchSource(source: KubeObject, store: KubeStore, now: string): 
     url: `http://source-controller.${namespace ?? ''}.svc.cluster.local./${path}`,
     lastUpdateTime: now,
   };
-  const kept = digText(source, 'status', 'artifact', 'revision') === revision ? {} : { artifact };
+  const retained = digText(source, 'status', 'artifact', 'revision') === revision ? {} : { artifact };
   const message = `stored artifact for ${isGit ? 'revision' : 'digest'} '${revision}'`;
   const conditions = [isTrue('Ready', 'Succeeded', message), isTrue('ArtifactInStorage', 'Succeeded', message)];
-  return { ready: true, status: kept, conditions, onTheWay: progressing(doing) };
+  return { ready: true, status: retained, conditions, inProgress: progressing(doing) };
 }
 
 /**
@@ -143,7 +143,7 @@ export function applyKustomization(kustomization: KubeObject, store: KubeStore):
     ready: true,
     status: { ...attempted, lastAppliedRevision: revision, inventory: { entries: [] } },
     conditions: [isTrue('Ready', 'ReconciliationSucceeded', `Applied revision: ${revision}`)],
-    onTheWay: progressing(doing, 'Reconciliation in progress'),
+    inProgress: progressing(doing, 'Reconciliation in progress'),
   };
 }
 

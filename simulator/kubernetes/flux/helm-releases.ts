@@ -52,7 +52,7 @@ export function installRelease(release: KubeObject, store: KubeStore): Outcome {
     ready: true,
     status: {},
     conditions,
-    onTheWay: [
+    inProgress: [
       { type: 'Reconciling', status: 'True', ...doing },
       { type: 'Ready', status: 'Unknown', ...doing },
     ],

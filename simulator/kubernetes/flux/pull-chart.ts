@@ -20,6 +20,6 @@ export function pullChart(chart: KubeObject, store: KubeStore): Outcome {
     ready: true,
     status: { artifact: { ...artifact, revision: of('version') } },
     conditions: [{ type: 'Ready', status: 'True', reason: 'ChartPullSucceeded', message }],
-    onTheWay: [{ type: 'Ready', status: 'Unknown', reason: 'Progressing', message: 'building artifact' }],
+    inProgress: [{ type: 'Ready', status: 'Unknown', reason: 'Progressing', message: 'building artifact' }],
   };
 }

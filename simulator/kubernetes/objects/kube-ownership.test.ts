@@ -15,8 +15,8 @@ const pod = (...containers: object[]) => deployment({ template: { spec: { contai
 const nothing = deployment({});
 const by = (manager: string, force = false) =>
   ({ manager, operation: 'Apply', subresource: '', force, time: 't' }) as const;
-const apply = (was: { object: KubeObject; owners: Owners }, wished: KubeObject, manager: string, force = false) =>
-  applyFields(was.object, wished, was.owners, by(manager, force));
+const apply = (was: { object: KubeObject; owners: Owners }, desired: KubeObject, manager: string, force = false) =>
+  applyFields(was.object, desired, was.owners, by(manager, force));
 const fresh = { object: nothing, owners: [] };
 
 describe('applyFields', () => {

@@ -98,8 +98,8 @@ function withOwner(
   { manager, operation, subresource, time }: Writer & { time: string },
   fields: Owner['fields'],
 ): Owners {
-  const kept = others.filter((owner) => owner.fields.size > 0);
-  return fields.size === 0 ? kept : [...kept, { manager, operation, subresource, apiVersion, time, fields }];
+  const remaining = others.filter((owner) => owner.fields.size > 0);
+  return fields.size === 0 ? remaining : [...remaining, { manager, operation, subresource, apiVersion, time, fields }];
 }
 
 const pathsOf = (leaves: Leaves) => new Map([...leaves].map(([key, { path }]) => [key, path]));

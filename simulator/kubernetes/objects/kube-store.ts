@@ -142,8 +142,11 @@ export class KubeStore {
     const before = this.#ledger.objects.get(kind, object.metadata.namespace, object.metadata.name);
     const live = before?.object;
     const next = by.subresource === 'status' && live !== undefined ? { ...live, status: object['status'] } : object;
-    const kept = by.subresource === undefined && kind.hasStatus ? { ...next, status: live?.['status'] } : next;
-    const written = stripped({ ...kept, metadata: { ...serverPart(live?.metadata), ...userPart(kept.metadata) } });
+    const retained = by.subresource === undefined && kind.hasStatus ? { ...next, status: live?.['status'] } : next;
+    const written = stripped({
+      ...retained,
+      metadata: { ...serverPart(live?.metadata), ...userPart(retained.metadata) },
+    });
     const owners = updateFields(live, written, before?.owners ?? [], {
       manager: by.manager,
       operation: 'Update',

@@ -18,10 +18,10 @@ export function runOnFiles(store: KubeStore, pod: KubeObject, command: readonly 
 }
 
 function readFile(store: KubeStore, pod: KubeObject, path: string): string | undefined {
-  const told = digList(mountedAt(pod, path), 'downwardAPI', 'items').find((item) =>
+  const downwardItems = digList(mountedAt(pod, path), 'downwardAPI', 'items').find((item) =>
     path.endsWith(`/${digText(item, 'path') ?? ''}`),
   );
-  if (digText(told, 'fieldRef', 'fieldPath') === 'metadata.uid') return pod.metadata.uid;
+  if (digText(downwardItems, 'fieldRef', 'fieldPath') === 'metadata.uid') return pod.metadata.uid;
   return volumeAt(store, pod, path)?.get(path);
 }
 

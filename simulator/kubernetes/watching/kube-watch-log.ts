@@ -18,8 +18,8 @@ export class KubeWatchLog {
   #changes: Change[] = [];
   #forgotten = 0;
 
-  constructor(kept = 5000) {
-    this.#kept = kept;
+  constructor(maxEntries = 5000) {
+    this.#kept = maxEntries;
   }
 
   append(change: Change): void {

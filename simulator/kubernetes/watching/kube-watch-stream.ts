@@ -30,7 +30,7 @@ export function streamWatch(
     if (options.bookmarks) send('BOOKMARK', { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata });
   };
   const isSelected = selects(options);
-  const tell = (change: Change) => {
+  const notify = (change: Change) => {
     if (change.resource !== resourceOf(kind)) return;
     const type = typeFor(change, isSelected);
     if (type !== undefined) send(type, { ...change.object, apiVersion: apiVersionOf(kind) });
@@ -43,7 +43,7 @@ export function streamWatch(
       for (const object of store.list(kind, options)) send('ADDED', object);
       bookmark({ 'k8s.io/initial-events-end': 'true' });
     }
-    unfollow = store.log.follow(isFromNow ? store.resourceVersion : Number(options.resourceVersion), tell);
+    unfollow = store.log.follow(isFromNow ? store.resourceVersion : Number(options.resourceVersion), notify);
   } catch (thrown) {
     if (!(thrown instanceof KubeError)) throw thrown;
     send('ERROR', statusOf(thrown));

@@ -20,7 +20,7 @@ export interface HealthRequest {
   readonly controlPlanes: readonly string[];
   readonly workers: readonly string[];
   /** How long the machine keeps retrying the checks. */
-  readonly patience: Millis;
+  readonly waitTimeout: Millis;
   readonly onMessage?: (message: string) => void;
 }
 
@@ -45,14 +45,14 @@ export function eventCalls(channel: GrpcChannel): EventCalls {
         if (event !== undefined) yield event;
       }
     },
-    async checkHealth({ controlPlanes, workers, patience, onMessage }, options) {
+    async checkHealth({ controlPlanes, workers, waitTimeout, onMessage }, options) {
       const request = {
-        waitTimeout: durationFromMs(patience),
+        waitTimeout: durationFromMs(waitTimeout),
         clusterInfo: { controlPlaneNodes: [...controlPlanes], workerNodes: [...workers] },
       };
       const messages = openServerStream(channel, ClusterService.method.healthCheck, request, {
         // The machine sends a message only when a check changes state, so it may be silent for the whole timeout.
-        deadline: millis(patience + minutes(1)),
+        deadline: millis(waitTimeout + minutes(1)),
         ...options,
       });
       for await (const { message } of messages) onMessage?.(message);

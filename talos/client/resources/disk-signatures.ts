@@ -33,7 +33,7 @@ export function diskContentsOf(
   devices: readonly BlockDevice[],
 ): readonly DiskContent[] | undefined {
   if (!volumes.some(({ id }) => id === disk)) return undefined;
-  const whole = volumes.filter(({ id, name }) => id === disk && name !== '');
+  const wholeDisk = volumes.filter(({ id, name }) => id === disk && name !== '');
   const probed = volumes.filter(({ parent }) => parent === disk);
   const known = new Set(probed.map(({ id }) => id));
   const unprobed = devices
@@ -46,7 +46,7 @@ export function diskContentsOf(
       secondaries.map((user): DiskContent => ({ kind: kindOfHolder(user), on: id, user })),
     );
   return [
-    ...whole.map(({ id, name }): DiskContent => ({ kind: kindOfFormat(name), on: id, format: name })),
+    ...wholeDisk.map(({ id, name }): DiskContent => ({ kind: kindOfFormat(name), on: id, format: name })),
     ...partitions.map(
       ({ id, name, partitionLabel }): DiskContent => ({
         kind: kindOfFormat(name),

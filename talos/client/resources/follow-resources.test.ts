@@ -61,20 +61,20 @@ describe('followResources', () => {
   });
 
   it('treats the same version from a different boot as a change', async () => {
-    const told = await follow([
+    const events = await follow([
       [shown('sda', '1'), end],
       [shown('sda', '1', 'boot 2'), end],
     ]);
-    expect(told).toContain('updated sda');
+    expect(events).toContain('updated sda');
   });
 
   it('does not report resources as destroyed if the watch ended before listing them', async () => {
-    const told = await follow([
+    const events = await follow([
       [shown('a', '1'), shown('b', '1'), end],
       [shown('a', '1'), talosFailed(about)],
       [shown('a', '1'), shown('b', '1'), end],
     ]);
-    expect(told.filter((event) => event.startsWith('destroyed'))).toEqual([]);
+    expect(events.filter((event) => event.startsWith('destroyed'))).toEqual([]);
   });
 
   it('yields not-supported and ends if Talos lacks the type', async () => {

@@ -310,7 +310,7 @@ export const resourceKinds = {
   nodeStatuses: kind(
     'k8s',
     'NodeStatuses.kubernetes',
-    z.object({ nodename: text, nodeReady: flag, unschedulable: flag, labels: labels, annotations: labels }),
+    z.object({ nodename: text, nodeReady: flag, unschedulable: flag, labels, annotations: labels }),
   ),
   /** Bootstrap manifests, which Talos creates once and never updates. The spec is a list of objects. */
   manifests: kind(

@@ -108,14 +108,14 @@ describe('no secret', () => {
   });
 
   it('appears in encrypted secrets or in a decryption error', async () => {
-    const sealed = await encryptSecrets(texts.secrets, identity);
-    expect(leaksIn(sealed)).toEqual([]);
+    const encrypted = await encryptSecrets(texts.secrets, identity);
+    expect(leaksIn(encrypted)).toEqual([]);
     const other = await createAgeIdentity();
     const attempts: [sealed: string, identity: string][] = [
-      [sealed, other],
-      [sealed.slice(0, -90), identity],
+      [encrypted, other],
+      [encrypted.slice(0, -90), identity],
       [texts.secrets, identity],
-      [sealed, `${identity}x`],
+      [encrypted, `${identity}x`],
     ];
     for (const attempt of attempts) {
       const thrown: unknown = await decryptSecrets(...attempt).catch((reason: unknown) => reason);

@@ -8,13 +8,13 @@ import { createSecrets } from './create-secrets.ts';
 import type { TalosSecrets } from './talos-secrets.ts';
 
 /** Generating an RSA 4096 key can be slow on a busy machine. */
-const patience = 60_000;
+const waitTimeout = 60_000;
 
 describe('createSecrets', () => {
   let secrets: TalosSecrets;
   beforeAll(async () => {
     secrets = await createSecrets({ clock: new VirtualClock(), random: trueRandom });
-  }, patience);
+  }, waitTimeout);
 
   it('generates IDs, secrets and tokens in the formats that Talos expects', () => {
     const base64Of32Bytes = /^[A-Za-z0-9+/]{43}=$/;
@@ -54,6 +54,6 @@ describe('createSecrets', () => {
       const { trustdToken } = await createSecrets({ clock: new VirtualClock(), random });
       expect(trustdToken).toBe('zzzzzz.zzzzzzzzzzzzzzzz');
     },
-    patience,
+    waitTimeout,
   );
 });

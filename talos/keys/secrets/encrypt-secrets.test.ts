@@ -4,10 +4,10 @@ import { createAgeIdentity, decryptSecrets, encryptSecrets } from './encrypt-sec
 describe('encrypted secrets', () => {
   it('are armored and decrypt with the same identity', async () => {
     const identity = await createAgeIdentity();
-    const sealed = await encryptSecrets('cluster: {}\n', identity);
-    expect(sealed).toMatch(/^-----BEGIN AGE ENCRYPTED FILE-----\n/);
-    expect(sealed).not.toContain('cluster');
-    expect(await decryptSecrets(sealed, identity)).toBe('cluster: {}\n');
+    const encrypted = await encryptSecrets('cluster: {}\n', identity);
+    expect(encrypted).toMatch(/^-----BEGIN AGE ENCRYPTED FILE-----\n/);
+    expect(encrypted).not.toContain('cluster');
+    expect(await decryptSecrets(encrypted, identity)).toBe('cluster: {}\n');
   });
 
   it('decrypt with a key file that contains several identities', async () => {
@@ -19,13 +19,13 @@ describe('encrypted secrets', () => {
 
   it('fail to decrypt with a wrong or invalid identity, or after tampering', async () => {
     const identity = await createAgeIdentity();
-    const sealed = await encryptSecrets('text', identity);
+    const encrypted = await encryptSecrets('text', identity);
     const other = await createAgeIdentity();
     const attempts: [sealed: string, identity: string][] = [
-      [sealed, other],
-      [sealed, 'not an identity'],
+      [encrypted, other],
+      [encrypted, 'not an identity'],
       ['not armored', identity],
-      [sealed.replace(/.\n-----END/, '!\n-----END'), identity],
+      [encrypted.replace(/.\n-----END/, '!\n-----END'), identity],
     ];
     for (const attempt of attempts) {
       await expect(decryptSecrets(...attempt)).rejects.toMatchObject({ code: 'talos/secrets-locked' });

@@ -88,10 +88,10 @@ async function startKea(bench: BootBench, { pool, subnet, inside }: DhcpLink) {
 async function flushMicros(bench: BootBench): Promise<number> {
   const { O_WRONLY, O_CREAT, O_APPEND, O_DSYNC } = constants;
   const file = await open(bench.path('flushed'), O_WRONLY | O_CREAT | O_APPEND | O_DSYNC);
-  const begun = performance.now();
+  const startedAt = performance.now();
   const writes = 100;
   for (let count = 0; count < writes; count += 1) await file.appendFile('x'.repeat(1600));
-  const micros = ((performance.now() - begun) / writes) * 1000;
+  const micros = ((performance.now() - startedAt) / writes) * 1000;
   await file.close();
   return micros;
 }

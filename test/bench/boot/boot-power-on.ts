@@ -17,15 +17,15 @@ export async function benchPowerOn({ report, rounds, directory }: BootBench): Pr
   const timesOf: Record<BootMethod, number[]> = { recommended: [], full: [], http: [] };
   const peer: number[] = [];
   for (let round = 0; round < Math.min(rounds, mostRounds); round += 1) {
-    for (const way of ['recommended', 'full', 'http'] as const) timesOf[way].push(await powerOn.ours(way));
+    for (const method of ['recommended', 'full', 'http'] as const) timesOf[method].push(await powerOn.ours(method));
     peer.push(await powerOn.peer());
   }
-  const ratiosOf = (way: BootMethod) => timesOf[way].map((time, round) => time / (peer[round] ?? Number.NaN));
-  const remarkOf = (way: BootMethod) =>
-    `${describeMethod(way)}: ${inSeconds(timesOf[way])}; dnsmasq with iPXE ${inSeconds(peer)}`;
+  const ratiosOf = (method: BootMethod) => timesOf[method].map((time, round) => time / (peer[round] ?? Number.NaN));
+  const remarkOf = (method: BootMethod) =>
+    `${describeMethod(method)}: ${inSeconds(timesOf[method])}; dnsmasq with iPXE ${inSeconds(peer)}`;
   const remark = `${remarkOf('recommended')}; QEMU is not pinned, and iPXE's fixed 16 s wait weighs less on a loaded host`;
   report.addRatio(goal, ratiosOf('recommended'), { atMost: 0.65 }, remark);
-  for (const way of ['full', 'http'] as const) report.addShown(shown, ratiosOf(way), remarkOf(way));
+  for (const method of ['full', 'http'] as const) report.addShown(shown, ratiosOf(method), remarkOf(method));
 }
 
 const inSeconds = (times: readonly number[]) => `${times.map((time) => time.toFixed(1)).join(', ')} s`;

@@ -45,9 +45,9 @@ function childrenCpuSeconds(): number {
 
 /** Measures the child processes that `work` runs. Nothing else may start processes meanwhile. */
 export async function measure<T>(work: () => Promise<T>): Promise<Cost & { readonly result: T }> {
-  const [cpu, begun] = [childrenCpuSeconds(), performance.now()];
+  const [cpu, startedAt] = [childrenCpuSeconds(), performance.now()];
   const result = await work();
-  return { result, cpuSeconds: childrenCpuSeconds() - cpu, wallSeconds: (performance.now() - begun) / 1000 };
+  return { result, cpuSeconds: childrenCpuSeconds() - cpu, wallSeconds: (performance.now() - startedAt) / 1000 };
 }
 
 /** Runs a program with `folder` as its working and home directory. It is killed after five minutes. */

@@ -161,7 +161,7 @@ export class UpgradableRack {
         ...open,
         cluster,
         options,
-        glance: new ReadCache(this.rack.clock),
+        readCache: new ReadCache(this.rack.clock),
         secrets: { read: async () => undefined },
         ports: { ...open.ports, files: new MemoryFiles() },
       } as unknown as OpenRack;

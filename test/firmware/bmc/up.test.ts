@@ -75,10 +75,10 @@ describe('up with a third-party BMC', { timeout: 2 * timeoutMillis }, () => {
     const hall = await openBmcLab({ port: 443, certificate: new X509Certificate(identity.cert).fingerprint256 });
     await makeUki(hall.folder, 'amd64', commandLine);
     await startSushy(hall.folder, { port: 443, identity, uuids: [uuid] }, hall.startBoard);
-    const asking = ['-sk', '-w', 'END', '-u', `${bmcLogin.user}:${bmcLogin.password}`];
+    const curlArgs = ['-sk', '-w', 'END', '-u', `${bmcLogin.user}:${bmcLogin.password}`];
     const system = () =>
       hall.network
-        .start('curl', [...asking, `https://127.0.0.1/redfish/v1/Systems/${uuid}`])
+        .start('curl', [...curlArgs, `https://127.0.0.1/redfish/v1/Systems/${uuid}`])
         .until('sushy answers', timeoutMillis, (text) =>
           text.endsWith('END') ? (JSON.parse(text.slice(0, -3)) as unknown) : undefined,
         );

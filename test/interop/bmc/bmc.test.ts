@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { runProgramFor } from '../../../bin/adapters/host/run-program.ts';
-import { askPinned } from '../../../bin/adapters/sockets/http/request-pinned.ts';
+import { fetchPinned } from '../../../bin/adapters/sockets/http/request-pinned.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
 import type { Plan } from '../../../core/plan/step.ts';
@@ -64,11 +64,11 @@ describe('a third-party BMC', () => {
     const uuids = ['4c4c4544-0051-3010-8052-b4c04f4e3732', '4c4c4544-0051-3010-8052-b4c04f4e3733'] as const;
     const certificate = new X509Certificate(identity.cert).fingerprint256;
     const place = { address: '127.0.0.1', port, certificate, by: 'sushy-tools' };
-    const powers = uuids.map((uuid) => redfishPower({ ...place, login: bmcLogin, uuid }, askPinned));
+    const powers = uuids.map((uuid) => redfishPower({ ...place, login: bmcLogin, uuid }, fetchPinned));
     const [power, other] = powers as [MachinePower, MachinePower];
     await answering(await startSushy(await folder(), { port, identity, uuids }), power);
 
-    const wrong = redfishPower({ ...place, login: { user: 'operator', password: 'x' }, uuid: uuids[0] }, askPinned);
+    const wrong = redfishPower({ ...place, login: { user: 'operator', password: 'x' }, uuid: uuids[0] }, fetchPinned);
     await expect(wrong.on(signal)).rejects.toMatchObject({ code: 'pxe/power-login-refused' });
     await power.bootFromNetworkOnce(signal);
     expect(

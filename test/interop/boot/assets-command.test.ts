@@ -89,15 +89,15 @@ function factoryUrl(): string {
 }
 
 async function run(argv: readonly string[]) {
-  const said = { out: '', err: '' };
+  const output = { out: '', err: '' };
   const collect = (to: 'out' | 'err') =>
     new Writable({
       write: (chunk: Buffer, _, done) => {
-        said[to] += chunk.toString();
+        output[to] += chunk.toString();
         done();
       },
     });
   const world = { ...nodeWorld, workingDirectory: directory, out: collect('out'), err: collect('err') };
   const code = await runCli(argv, world);
-  return { code, ...said };
+  return { code, ...output };
 }

@@ -65,8 +65,8 @@ const until = (running: RunningProgram, type: string) =>
 /** A client on each segment sends one DISCOVER and fetches the offered file. */
 async function bootOnEach(running: RunningProgram): Promise<void> {
   for (const [index, { client, ours, theirs }] of segments.entries()) {
-    const asking = inside(client, process.execPath, source('boot-client-program.ts'), theirs, String(index + 1));
-    expect(await runCommand('ip', asking)).toBe(`${ours} talos-amd64.efi\n`);
+    const bootClient = inside(client, process.execPath, source('boot-client-program.ts'), theirs, String(index + 1));
+    expect(await runCommand('ip', bootClient)).toBe(`${ours} talos-amd64.efi\n`);
     const to = join(directory, `got-${index}`);
     const url = `tftp://${ours}/talos-amd64.efi`;
     await runCommand('ip', inside(client, 'curl', '--silent', '--show-error', '-o', to, url));

@@ -65,7 +65,7 @@ describe('in proxy mode', () => {
   it('dnsmasq assigns the address while Rackwright offers the boot file, over PXE and HTTP', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     await startDnsmasq();
-    const client = await startAsking('cli', '10.101.0.50', [ovmfPxeDiscover, ovmfHttpDiscover]);
+    const client = await startRequests('cli', '10.101.0.50', [ovmfPxeDiscover, ovmfHttpDiscover]);
     const heard = await client.until('four offers', 30_000, (printed) => {
       const offers = linesOf(printed).map(({ hex }) => readDhcp(Buffer.from(String(hex), 'hex'))!);
       return offers.length >= 4 ? offers : undefined;
@@ -86,7 +86,7 @@ describe('in proxy mode', () => {
     server = await lab.startServer({ mode: 'proxy' });
     const question = Buffer.from(ovmfPxeRequest);
     question.set([10, 101, 0, 50], 12);
-    const client = await startAsking('cli', '10.101.0.50', [question], ['4011', serverAddress, '4011']);
+    const client = await startRequests('cli', '10.101.0.50', [question], ['4011', serverAddress, '4011']);
     const heard = await untilLine(client, 'an answer', ({ type }) => type === 'heard');
     const ack = readDhcp(Buffer.from(String(heard['hex']), 'hex'))!;
     expect([ack.file, optionOf(ack, 53)?.[0], optionOf(ack, 43)]).toEqual(['talos-amd64.efi', 5, undefined]);
@@ -96,7 +96,7 @@ describe('in proxy mode', () => {
   it('isc-dhcp-relay forwards the request and the offer, with its own option 82', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     await startRelay();
-    const client = await startAsking('far', '10.101.7.50', [ovmfPxeDiscover]);
+    const client = await startRequests('far', '10.101.7.50', [ovmfPxeDiscover]);
     const heard = await untilLine(client, 'an offer', ({ type }) => type === 'heard');
     expect(readDhcp(Buffer.from(String(heard['hex']), 'hex'))).toMatchObject({
       file: 'talos-amd64.efi',
@@ -279,7 +279,7 @@ async function startRelay(): Promise<void> {
 }
 
 /** Starts a client that only sends requests, from a static address. */
-async function startAsking(
+async function startRequests(
   host: 'cli' | 'far',
   address: string,
   messages: readonly Uint8Array[],

@@ -24,11 +24,11 @@ afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-interface Told {
+interface EtcdStatusOutput {
   readonly Status: { readonly dbSize: number; readonly errors?: readonly string[] };
 }
 const statusOf = async ({ etcdctl }: RealMember) => {
-  const [told] = JSON.parse(await etcdctl('endpoint', 'status', '-w', 'json')) as Told[];
+  const [told] = JSON.parse(await etcdctl('endpoint', 'status', '-w', 'json')) as EtcdStatusOutput[];
   if (told === undefined) throw new Error('etcd returned no status');
   return told.Status;
 };
@@ -67,8 +67,8 @@ it('three real members accept writes again after recovery from NOSPACE', async (
   const plan = defragmentPlan({ backup, members: members.map(fileOf), clock });
   const journal = await Journal.open('journal.jsonl', { files: new MemoryFiles(), clock });
   const { signal } = new AbortController();
-  const wish = { journal, clock, emit: () => undefined, pollEvery: seconds(2) };
-  const result = await runPlan({ plan, ...wish, pause: signal, stop: signal });
+  const options = { journal, clock, emit: () => undefined, pollEvery: seconds(2) };
+  const result = await runPlan({ plan, ...options, pause: signal, stop: signal });
   expect(result).toMatchObject({ failed: [], held: [] });
   await first.etcdctl('put', '/registry/pods/new', 'fits');
   for (const member of members) {

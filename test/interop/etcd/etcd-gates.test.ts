@@ -33,21 +33,21 @@ const memberOf = (name: string): RealMember => {
 };
 
 const talos = (member: RealMember) => talosOfMember(member, members);
-const ask: UseEtcdClient = ({ name }, use) => use(talos(memberOf(name)));
+const useEtcd: UseEtcdClient = ({ name }, use) => use(talos(memberOf(name)));
 const entries = names.map((name, at) => ({
   ...{ name, role: 'controlplane' as const, address: `10.0.0.${at + 1}`, disk: { serial: name } },
 }));
 
 /** For each member, why it must not be stopped, or `may go`. */
-async function judge(): Promise<readonly string[]> {
-  const cluster = await queryEtcdCluster(entries, ask, signal);
+async function evaluate(): Promise<readonly string[]> {
+  const cluster = await queryEtcdCluster(entries, useEtcd, signal);
   return names.map((name) => quorumBlocker(cluster, name)?.reason ?? 'may go');
 }
 
 /** Each test restores the state that it changed. */
 describe('a real three-member etcd', () => {
   it('allows stopping any member while all are healthy', async () => {
-    expect(await judge()).toEqual(['may go', 'may go', 'may go']);
+    expect(await evaluate()).toEqual(['may go', 'may go', 'may go']);
   });
 
   it('transfers leadership before the leader is stopped', async () => {
@@ -67,11 +67,11 @@ describe('a real three-member etcd', () => {
 
   it('allows stopping no member while a fourth is joining', async () => {
     const { etcdctl } = memberOf('cp-1');
-    const said = await etcdctl('member', 'add', 'cp-4', '--learner', `--peer-urls=${await freeUrl(address)}`);
-    expect(await judge()).toEqual(names.map(() => expect.stringMatching(/ is still joining etcd$/) as string));
+    const output = await etcdctl('member', 'add', 'cp-4', '--learner', `--peer-urls=${await freeUrl(address)}`);
+    expect(await evaluate()).toEqual(names.map(() => expect.stringMatching(/ is still joining etcd$/) as string));
     // etcdctl pads an ID to 16 characters with spaces.
-    await etcdctl('member', 'remove', /Member +(\w+) added/.exec(said)?.[1] ?? '');
-    expect(await judge()).toEqual(['may go', 'may go', 'may go']);
+    await etcdctl('member', 'remove', /Member +(\w+) added/.exec(output)?.[1] ?? '');
+    expect(await evaluate()).toEqual(['may go', 'may go', 'may go']);
   });
 
   it('allows stopping no member during a NOSPACE alarm', async () => {
@@ -81,16 +81,16 @@ describe('a real three-member etcd', () => {
       for (let at = 0; at < 100; at++) await etcdctl('put', '/registry/events/flood', value);
     };
     await expect(fill()).rejects.toThrow(/database space exceeded/);
-    expect(await judge()).toEqual(names.map(() => expect.stringContaining('NOSPACE') as string));
+    expect(await evaluate()).toEqual(names.map(() => expect.stringContaining('NOSPACE') as string));
     await etcdctl('alarm', 'disarm');
-    expect(await judge()).toEqual(['may go', 'may go', 'may go']);
+    expect(await evaluate()).toEqual(['may go', 'may go', 'may go']);
   });
 
   it('allows stopping only the member that is already down', async () => {
     const { child } = memberOf('cp-3');
     child.kill('SIGKILL');
     await once(child, 'exit');
-    const [first, second, third] = await judge();
+    const [first, second, third] = await evaluate();
     const needed = expect.stringMatching(/^cp-3 is not healthy, and quorum requires 2 of 3 members: /) as string;
     expect([first, second]).toEqual([needed, needed]);
     // Quorum would be unaffected, but a node whose etcd is down has to be investigated first.

@@ -72,12 +72,12 @@ export async function stopEtcd(members: readonly RealMember[]): Promise<void> {
 /** Resolves when etcd is ready. Keeps reading stderr, because etcd exits if the pipe closes. */
 const readyToServe = ({ stderr }: ChildProcess) =>
   new Promise<void>((ready, fail) => {
-    let said = '';
+    let output = '';
     stderr?.on('data', (chunk: Buffer) => {
-      said += chunk.toString();
-      if (said.includes('ready to serve client requests')) ready();
+      output += chunk.toString();
+      if (output.includes('ready to serve client requests')) ready();
     });
-    stderr?.once('end', () => fail(new Error(`etcd exited: ${said}`)));
+    stderr?.once('end', () => fail(new Error(`etcd exited: ${output}`)));
   });
 
 export async function freeUrl(address: string): Promise<string> {

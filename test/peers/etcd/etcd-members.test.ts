@@ -99,8 +99,8 @@ async function run(plan: Plan): Promise<readonly string[]> {
 
 /** The five minutes have elapsed by the second poll. */
 function impatient(testRack: MemberDeps): MemberDeps {
-  let looks = 0;
-  return { ...testRack, clock: { monotonic: () => minutes(3 * looks++) } };
+  let polls = 0;
+  return { ...testRack, clock: { monotonic: () => minutes(3 * polls++) } };
 }
 
 describe('real etcd members', { timeout: 180_000 }, () => {
@@ -119,7 +119,7 @@ describe('real etcd members', { timeout: 180_000 }, () => {
     await vi.waitFor(() => memberOf('cp-4').etcdctl('put', 'back', 'again'), soon);
     expect(await drop('cp-5', dead)).toEqual([]);
 
-    const said = await memberOf('cp-1').etcdctl(
+    const output = await memberOf('cp-1').etcdctl(
       'member',
       'add',
       'cp-5',
@@ -127,7 +127,7 @@ describe('real etcd members', { timeout: 180_000 }, () => {
       '--peer-urls=http://127.104.1.5:2380',
     );
     expect(await listed()).toHaveLength(5);
-    expect(await drop('an unnamed member', BigInt(`0x${/Member +(\w+) added/.exec(said)?.[1]}`))).toEqual([]);
+    expect(await drop('an unnamed member', BigInt(`0x${/Member +(\w+) added/.exec(output)?.[1]}`))).toEqual([]);
     expect(await listed()).toEqual(['cp-1', 'cp-2', 'cp-3', 'cp-4']);
   });
 
@@ -146,8 +146,8 @@ describe('real etcd members', { timeout: 180_000 }, () => {
         await vi.waitFor(async () => expect((await statusOfMember(memberOf(name))).leader).toBeUndefined(), soon);
 
       const cluster = await queryEtcdCluster(controlPlanes, talos, signal);
-      const ill = cluster.members.filter(({ isHealthy }) => !isHealthy).map(({ hostname }) => hostname);
-      expect([ill.toSorted(), cluster.isLeaderless ?? false]).toEqual([apart, false]);
+      const unhealthy = cluster.members.filter(({ isHealthy }) => !isHealthy).map(({ hostname }) => hostname);
+      expect([unhealthy.toSorted(), cluster.isLeaderless ?? false]).toEqual([apart, false]);
       expect(controlPlanes.filter(({ name }) => quorumBlocker(cluster, name) === undefined)).toEqual([]);
       const sources = (await rankSnapshotSources(controlPlanes, talos, signal)).map(({ entry }) => entry.name);
       const others = controlPlanes.map(({ name }) => name).slice(apart.length);

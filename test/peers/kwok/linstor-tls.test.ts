@@ -93,9 +93,9 @@ it('reads from a LINSTOR that requires client certificates', async () => {
 });
 
 it('sends it write requests', async () => {
-  const order = linstorRequests.reattachReplica('vol1', 'n1');
-  await sendToLinstor(kube, order);
-  expect(heard).toContain(`PUT ${order.path} application/json ${JSON.stringify(order.body)}`);
+  const request = linstorRequests.reattachReplica('vol1', 'n1');
+  await sendToLinstor(kube, request);
+  expect(heard).toContain(`PUT ${request.path} application/json ${JSON.stringify(request.body)}`);
 });
 
 it('rejects a list that comes with an error', async () => {

@@ -18,8 +18,10 @@ export const kustomization = ['kustomize.toolkit.fluxcd.io/v1', 'Kustomization']
 export const expectNotReady = (rack: RackSpec, client: KubeClient, open: Readonly<Record<string, RegExp>> = {}) =>
   vi.waitFor(async () => {
     const layers = (await readPlatform(rack, client)).filter(({ state }) => state !== 'ready');
-    const expected = Object.entries(open).map(([id, says]) => [id, expect.stringMatching(says) as unknown]);
-    expect(Object.fromEntries(layers.map(({ id, says }) => [id, says]))).toEqual(Object.fromEntries(expected));
+    const expected = Object.entries(open).map(([id, message]) => [id, expect.stringMatching(message) as unknown]);
+    expect(Object.fromEntries(layers.map(({ id, says: message }) => [id, message]))).toEqual(
+      Object.fromEntries(expected),
+    );
   }, soon);
 
 /**

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
-import { askHttp } from '../../../bin/adapters/sockets/http/request-http.ts';
+import { fetchHttp } from '../../../bin/adapters/sockets/http/request-http.ts';
 import { runCli } from '../../../bin/run-cli.ts';
 import { loadRack } from '../../../bin/session/rack/load-rack.ts';
 import { kubeStateMetrics } from '../../../cluster/catalog/kube-state-metrics/kube-state-metrics.ts';
@@ -54,7 +54,7 @@ async function operator(components: readonly string[]) {
   }).replace('name: cp-1', 'name: n-1');
   const world = new CliWorld();
   const env = { ...world.env, RACKWRIGHT_REGISTRY_USER: login.user, RACKWRIGHT_REGISTRY_PASSWORD: login.password };
-  Object.assign(world, { askHttp, openHttp, env });
+  Object.assign(world, { fetchHttp, openHttp, env });
   const files = { rack, pins: '', install: readFileSync('simulator/flux-install.yaml', 'utf8') };
   for (const [name, text] of Object.entries(files))
     await world.files.writeAtomically(`/work/${name}.yaml`, text, 0o644);
@@ -72,8 +72,8 @@ async function operator(components: readonly string[]) {
     for (const { from } of (await listed()).filter(({ kind }) => kind !== 'manifest')) {
       const { repository, version: tag } = parseReference(from.replace('oci://', ''));
       const chart = await chartOf(tag, running('of-chart', images));
-      const wish = { url: `oci://${host}/${repository}`, tag, insecure: true, login, prune: true };
-      await pushArtifact(chart, wish, openHttp, new AbortController().signal);
+      const options = { url: `oci://${host}/${repository}`, tag, insecure: true, login, prune: true };
+      await pushArtifact(chart, options, openHttp, new AbortController().signal);
       digests.set(from, chart.manifest.digest);
     }
     return digests;

@@ -165,8 +165,8 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
       { object: 'StorageClass replicated', why: expect.stringMatching(/parameters: (Forbidden|Invalid)/) as string },
     ]);
 
-    const mended = rackOf({ with: more.slice(0, 2) }, source);
-    const differences = (await diffPlatform(mended, client)).map(({ layer, change, field = '' }) =>
+    const fixed = rackOf({ with: more.slice(0, 2) }, source);
+    const differences = (await diffPlatform(fixed, client)).map(({ layer, change, field = '' }) =>
       `${change} ${layer} ${field}`.trim(),
     );
     expect([...new Set(differences)]).toEqual([
@@ -179,22 +179,22 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     await mirror.server.pushChart('charts/metallb', chart.version, stubChart('metallb', chart));
     await mirror.server.commit(
       'minimal',
-      treeOf(mended, (text) => text.replace(`tag: ${metallb.chart!.version}`, `tag: ${chart.version}`)),
+      treeOf(fixed, (text) => text.replace(`tag: ${metallb.chart!.version}`, `tag: ${chart.version}`)),
     );
     await cluster.fetchNow(source);
-    await expectNotReady(mended, client);
+    await expectNotReady(fixed, client);
     await vi.waitFor(async () => {
       expect(await client.get('v1', 'ConfigMap', 'metallb-given', 'metallb-system')).toMatchObject({
         data: { version: '99.0.0' },
       });
       expect(await client.list('apps/v1', 'Deployment', 'haproxy')).toEqual([]);
-      expect(await diffPlatform(mended, client)).toMatchObject([
+      expect(await diffPlatform(fixed, client)).toMatchObject([
         { layer: 'metallb', field: 'spec.ref.tag', runs: '99.0.0' },
       ]);
     }, soon);
     expect(await client.get('kubevirt.io/v1', 'KubeVirt', 'kubevirt', 'kubevirt')).toBeDefined();
     expect(await client.get('v1', 'Namespace', 'haproxy')).toMatchObject({ status: { phase: 'Active' } });
     expect(await client.get(...helmRelease, 'metallb', 'flux-system')).not.toHaveProperty('spec.values.once');
-    await expectOneManager(mended, client);
+    await expectOneManager(fixed, client);
   });
 });

@@ -102,28 +102,28 @@ describe('rackwright platform push, to a real registry', () => {
       { 'kustomization.yaml': 'resources:\n- apps\n' },
       /does not list `- platform`/,
     ],
-  ])('rejects a folder %s', async (_, own, says) => {
+  ])('rejects a folder %s', async (_, own, message) => {
     const { push, pushed } = operator('unfit', own);
-    expect(await push('--from', 'fleet', '--prune')).toMatch(says);
+    expect(await push('--from', 'fleet', '--prune')).toMatch(message);
     expect(await pushed()).toEqual([]);
   });
 
   it('reports a rejected password without printing it', async () => {
-    const said = await operator('closed', {}, { password: 'wrong horse' }).push();
-    expect(said).toMatch(/^1 [^]*401 authentication required[^]*RACKWRIGHT_REGISTRY_USER/);
-    expect(said).not.toContain('horse');
+    const output = await operator('closed', {}, { password: 'wrong horse' }).push();
+    expect(output).toMatch(/^1 [^]*401 authentication required[^]*RACKWRIGHT_REGISTRY_USER/);
+    expect(output).not.toContain('horse');
   });
 
   it('exchanges its login for a token if the registry requires one', async () => {
-    const asked: HttpRequest[] = [];
+    const requests: HttpRequest[] = [];
     const giver = await nodeNetwork.serveHttp({ address: '127.0.0.1', port: 0 }, async (request) => {
-      asked.push(request);
+      requests.push(request);
       return { status: 200, headers: {}, body: Buffer.from('{"token":"t"}') };
     });
     opened.defer(() => giver.close());
     const host = await startRegistry(opened, { from: `http://127.0.0.1:${giver.local.port}/token` });
     expect(await operator('fleet', {}, { host }).push()).toMatch(/^0 .* pushed/);
-    expect(asked.slice(0, 1)).toMatchObject([
+    expect(requests.slice(0, 1)).toMatchObject([
       { path: '/token?service=lab&scope=repository%3Afleet%3Apull', headers: { authorization } },
     ]);
   });

@@ -41,7 +41,7 @@ describe('an installed machine in a boot loop', () => {
 
       await machine.powerOff();
       machine.powerOn();
-      const asksOfIt = (event: StampedEvent) => event.type === 'boot.decided' && event.mac === mac;
+      const isItsBootRequest = (event: StampedEvent) => event.type === 'boot.decided' && event.mac === mac;
       const first = await serveUntil(async ({ type }) => {
         const isSecond = type === 'boot.asked' && (await netboots()) === 2;
         // Otherwise it would keep booting while the command exits.
@@ -62,8 +62,8 @@ describe('an installed machine in a boot loop', () => {
       });
       expect((await testRack.journal()).map(({ record }) => record.type)).toContain('machine.frozen');
 
-      const held = await serveUntil(asksOfIt);
-      expect(held.events.find(asksOfIt)).toMatchObject({
+      const held = await serveUntil(isItsBootRequest);
+      expect(held.events.find(isItsBootRequest)).toMatchObject({
         decision: expect.stringContaining('is installed but') as string,
       });
 
@@ -71,8 +71,8 @@ describe('an installed machine in a boot loop', () => {
         isPlain: true,
       });
       expectExit(release, 0);
-      const free = await serveUntil(asksOfIt);
-      expect(free.events.find(asksOfIt)).toMatchObject({ decision: expect.stringContaining('disk') as string });
+      const free = await serveUntil(isItsBootRequest);
+      expect(free.events.find(isItsBootRequest)).toMatchObject({ decision: expect.stringContaining('disk') as string });
     } finally {
       await testRack.close();
     }

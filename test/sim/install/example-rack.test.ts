@@ -25,14 +25,14 @@ const onLoopback = (text: string) =>
       'ports: { dhcp: 20306, proxyDhcp: 21306, tftp: 22306, http: 23306 }',
     );
 
-const disk = (wish: Partial<DiskScenario> & Pick<DiskScenario, 'name'>): DiskScenario => ({
-  path: `/dev/${wish.name}`,
+const disk = (overrides: Partial<DiskScenario> & Pick<DiskScenario, 'name'>): DiskScenario => ({
+  path: `/dev/${overrides.name}`,
   model: 'SAMSUNG MZ1L2480HCHR-00A07',
   sizeBytes: 480n * gigabyte,
   transport: 'nvme',
   rotational: false,
   signatures: [],
-  ...wish,
+  ...overrides,
 });
 
 /** The three servers of the example, each with a second disk that its selector must not match. */

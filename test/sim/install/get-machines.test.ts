@@ -81,9 +81,13 @@ describe('get machines and describe machine', () => {
     const gone = lab.leased('node-2');
     await lab.rack.machine('node-2').powerOff();
     const { items } = await list();
-    const silent = items.find(({ address }) => address === gone);
-    expect(silent).toMatchObject({ state: 'silent', memory: { totalMiB: 65_536 }, talos: { mode: 'maintenance' } });
-    expect(silent).toHaveProperty('ageSeconds');
+    const unreachable = items.find(({ address }) => address === gone);
+    expect(unreachable).toMatchObject({
+      state: 'silent',
+      memory: { totalMiB: 65_536 },
+      talos: { mode: 'maintenance' },
+    });
+    expect(unreachable).toHaveProperty('ageSeconds');
     expect(items.filter(({ state }) => state === 'maintenance')).toHaveLength(2);
     expect((await list('--cached')).items.map(({ state }) => state)).toEqual(['silent', 'silent', 'silent']);
 
@@ -120,9 +124,11 @@ describe('get machines and describe machine', () => {
   });
 
   it('reports hosts that answer without identifying themselves, and unreachable hosts', async () => {
-    const silent = '127.98.200.1';
-    const { unidentified } = await list('--address', silent);
-    expect(unidentified).toMatchObject([{ address: silent, reason: expect.stringContaining(silent) as string }]);
+    const unreachable = '127.98.200.1';
+    const { unidentified } = await list('--address', unreachable);
+    expect(unidentified).toMatchObject([
+      { address: unreachable, reason: expect.stringContaining(unreachable) as string },
+    ]);
   });
 
   it.each([

@@ -8,7 +8,7 @@ import { type CommandRun, startTestRack, type TestRack } from '../harness/start-
 const speed = 30;
 let number = 130;
 
-async function withSite(visit: (testRack: TestRack) => Promise<void>): Promise<void> {
+async function withTestRack(visit: (testRack: TestRack) => Promise<void>): Promise<void> {
   const testRack = await startTestRack({ number: ++number, speed });
   try {
     await visit(testRack);
@@ -32,7 +32,7 @@ const wipes = (testRack: TestRack) =>
 
 describe('a plan file', () => {
   it.concurrent('is written without side effects, applied once, and then has nothing left to do', () =>
-    withSite(async (testRack) => {
+    withTestRack(async (testRack) => {
       const planned = await plan(testRack);
       expectExit(planned, 2);
       expect(wipes(testRack).filter((count) => count > 0)).toEqual([]);
@@ -67,7 +67,7 @@ describe('a plan file', () => {
     }));
 
   it.concurrent('is rejected if a machine or the rack file has changed, and names the change', () =>
-    withSite(async (testRack) => {
+    withTestRack(async (testRack) => {
       expectExit(await plan(testRack), 2);
       await testRack.changeFile((text) => `${text}# A comment is not a change.\n`);
       const cp = testRack.rack.machine('cp-2');
@@ -87,7 +87,7 @@ describe('a plan file', () => {
     }));
 
   it.concurrent('a failed check blocks only its own machine, until it is overridden with a reason', () =>
-    withSite(async (testRack) => {
+    withTestRack(async (testRack) => {
       await testRack.changeFile((text) => text.replace('version: v1.13.9', 'version: v1.14.0'));
       const dry = await testRack.up(['--dry-run']);
       expectExit(dry, 3, 'installer/checks-failed');

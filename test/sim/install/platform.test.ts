@@ -35,12 +35,12 @@ describe('rackwright up with a platform and without a repository', () => {
       const file = parse(text) as { machines: { name: string }[] };
       return stringify({ ...file, machines: file.machines.map((one) => ({ ...one, storage: storage[one.name] })) });
     };
-    const wish = {
+    const options = {
       change: (scenario: RackScenario) => resizeScenario(scenario, size),
       changeFile: (text: string) =>
         withDisks(withPlatform(resizeRackFile(text, size))).replaceAll('127.77.', '127.227.'),
     };
-    return withTestRack(227, wish, async (testRack) => {
+    return withTestRack(227, options, async (testRack) => {
       await writeFile(join(testRack.folder, 'values.yaml'), '{}');
       let linstor: Promise<void> | undefined;
       const killed = await testRack.up(undefined, {

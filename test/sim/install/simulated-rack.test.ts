@@ -17,7 +17,7 @@ import { observeTalos } from '../../../talos/testing/observe-talos.ts';
 let lab: Lab | undefined;
 let kube: KubeClient | undefined;
 const open = async (client: TalosClient) => (kube = connectKube(await client.kubeconfig()));
-const start = async (wish: LabOptions) => (lab = await startLab(wish));
+const start = async (options: LabOptions) => (lab = await startLab(options));
 afterEach(async () => {
   await kube?.close();
   await lab?.close();

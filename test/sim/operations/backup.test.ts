@@ -14,8 +14,8 @@ it('takes an etcd backup from a healthy cluster, and from the last member withou
     async (testRack) => {
       expectExit(await testRack.up(), 0);
       const backUp = () => testRack.run(['backup', 'etcd', '--to', 'backups', '--keep', '1'], { isPlain: true });
-      const well = await backUp();
-      expect([well.exitCode, well.err]).toEqual([
+      const healthy = await backUp();
+      expect([healthy.exitCode, healthy.err]).toEqual([
         0,
         expect.stringMatching(/members cp-1, cp-2, cp-3; taken from cp-\d\n$/),
       ]);

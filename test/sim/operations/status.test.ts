@@ -30,9 +30,11 @@ it('runs alongside `up`, reports a healthy cluster also when it is slow, and rep
     // Flux installs the CNI, and the nodes become Ready shortly after.
     await testRack.clock.sleep(minutes(3));
     const journal = await testRack.journal();
-    const well = await status();
-    expect(well.lines.flatMap(({ severity, kind }) => (severity === 'ok' ? [] : [kind]))).toEqual(['backup-missing']);
-    expect(well.exitCode).toBe(0);
+    const healthy = await status();
+    expect(healthy.lines.flatMap(({ severity, kind }) => (severity === 'ok' ? [] : [kind]))).toEqual([
+      'backup-missing',
+    ]);
+    expect(healthy.exitCode).toBe(0);
 
     const log = await testRack.run(['logs', 'cp-1', 'rack.yaml', '--tail', '3'], { isPlain: true });
     expect(log).toMatchObject({ exitCode: 0, err: '' });

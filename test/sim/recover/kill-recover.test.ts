@@ -18,8 +18,8 @@ async function cycle(testRack: TestRack, name: string): Promise<void> {
   testRack.rack.machine(name).powerOn();
 }
 
-async function bootWith(testRack: TestRack, name: string, ailment: InjectedFailure): Promise<void> {
-  testRack.rack.machine(name).ail(ailment);
+async function bootWith(testRack: TestRack, name: string, failure: InjectedFailure): Promise<void> {
+  testRack.rack.machine(name).ail(failure);
   await cycle(testRack, name);
   await testRack.clock.sleep(minutes(4));
 }
@@ -29,7 +29,7 @@ async function list(testRack: TestRack, apiVersion: string, kind: string) {
   return client.list(apiVersion, kind).finally(() => void client.close());
 }
 
-async function expectWhole(testRack: TestRack, members = names): Promise<void> {
+async function expectHealthy(testRack: TestRack, members = names): Promise<void> {
   expect((await testRack.run(['recover'])).events.at(-1)).toMatchObject({ outcome: 'nothing to recover' });
   expect(etcdMemberNames(testRack)).toEqual(members);
   expect((await list(testRack, 'v1', 'Node')).filter(isCordoned)).toEqual([]);
@@ -63,7 +63,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
 
       testRack.rack.fillEtcd();
       expect(await followRunbook(testRack, 'etcd-full-or-slow')).toEqual(['etcd-full']);
-      await expectWhole(testRack);
+      await expectHealthy(testRack);
 
       for (const name of names) testRack.rack.machine(name).ail('slow-while-leading');
       expect(await followRunbook(testRack, 'etcd-full-or-slow', { leftWith: 'agent/recovered-by-hand' })).toEqual([
@@ -78,12 +78,12 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
     withInstalledCluster(74, three, async (testRack) => {
       for (const name of names) testRack.rack.machine(name).ail('deaf-on-vip');
       expect(await followRunbook(testRack, 'vip-unreachable')).toContain('vip-lost');
-      await expectWhole(testRack);
+      await expectHealthy(testRack);
       const [holder = '', ...others] = departed(testRack);
       expect(others).toEqual([]);
       testRack.rack.machine(holder).ail('keeps-vip');
       expect(await followRunbook(testRack, 'vip-unreachable')).toContain('vip-doubled');
-      await expectWhole(testRack);
+      await expectHealthy(testRack);
     }));
 
   it.concurrent('a partitioned member, a VIP with an unknown holder, an expired certificate', () =>
@@ -96,7 +96,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       for (const name of names) testRack.rack.machine(name).ail('hides-vip');
       expectExit(await testRack.run(['recover', '--case', 'vip-lost', '--yes']), 0);
       expect(departed(testRack)[1]).toBe('cp-1');
-      await expectWhole(testRack);
+      await expectHealthy(testRack);
 
       await bootWith(testRack, 'cp-3', 'certificate-ended');
       const refused = await testRack.run(['recover', '--yes', '--confirm', 'cp-3']);
@@ -130,7 +130,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       testRack.rack.machine('node-1').powerOn();
       await testRack.clock.sleep(minutes(4));
       expect(await followRunbook(testRack, 'dead-worker')).toEqual(['machine-back']);
-      await expectWhole(testRack, ['cp-1']);
+      await expectHealthy(testRack, ['cp-1']);
     }));
 
   it.concurrent('a control plane that has lost its config', () =>
@@ -155,7 +155,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       await cycled;
       expect([unnamed[0], found[0]]).toEqual(['config-lost', 'half-installed']);
       expect([wipesOf(testRack, 'cp-1'), wipesOf(testRack, 'cp-3')]).toEqual([1, 1]);
-      await expectWhole(testRack);
+      await expectHealthy(testRack);
     }));
 
   it.concurrent('a dead control plane with a replacement, and a worker that is removed', () =>
@@ -163,7 +163,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       await testRack.rack.machine('cp-2').powerOff();
       await assignSpare('cp-2');
       expect(await followRunbook(testRack, 'dead-machine', { types: ['cp-2'] })).toContain('control-plane-dead');
-      await expectWhole(testRack);
+      await expectHealthy(testRack);
       await followRunbook(testRack, 'remove-a-machine', { types: ['node-1'] });
       expect((await list(testRack, 'v1', 'Node')).map(({ metadata }) => metadata.name).toSorted()).toEqual(names);
       expect([...names, 'cp-4'].map((name) => wipesOf(testRack, name))).toEqual([1, 1, 1, 1]);
@@ -216,7 +216,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       expectExit(await testRack.run(['recover', '--yes']), 3, 'agent/no-control-plane-lives');
       await assignSpare('cp-1');
       await followRunbook(testRack, 'all-control-planes-lost', { types: ['cp-1', 'demo'] });
-      await expectWhole(testRack, ['cp-1']);
+      await expectHealthy(testRack, ['cp-1']);
       expect(await list(testRack, 'v1', 'Namespace')).toEqual(before);
       expect(testRack.rack.statistics().bootstraps).toBe(2);
     }));

@@ -38,7 +38,7 @@ const live = (turns: readonly Turn[]) =>
       [...testRack.rack.statistics().machines.keys()]
         .filter((one) => one !== but)
         .map((one) => [one, wipesOf(testRack, one)]);
-    const told: string[] = [];
+    const reported: string[] = [];
     for (const { what, name, killAfter } of turns) {
       if (what === 'replace' && !successors.has(name) && successors.size < spares)
         successors.set(name, await assignSpare(name));
@@ -55,7 +55,7 @@ const live = (turns: readonly Turn[]) =>
           killAfter === undefined ? {} : { killAfter },
         );
         expect(run.err).toBe('');
-        told.push(`${what} ${name}: ${faultsOf(run)[0]?.title ?? run.exitCode}`);
+        reported.push(`${what} ${name}: ${faultsOf(run)[0]?.title ?? run.exitCode}`);
         expect(faultsOf(run).filter(({ code }) => code === faultFrom(new Error('a bug')).code)).toEqual([]);
       }
       await testRack.clock.sleep(minutes(what === 'returns' ? 4 : 1));
@@ -70,7 +70,7 @@ const live = (turns: readonly Turn[]) =>
       expect(wipes(named)).toEqual(before.wipes);
     }
     if (turns === hardest)
-      expect([etcdMemberNames(testRack), wipesOf(testRack, 'cp-4')], told.join('\n')).toEqual([
+      expect([etcdMemberNames(testRack), wipesOf(testRack, 'cp-4')], reported.join('\n')).toEqual([
         ['cp-1', 'cp-2', 'cp-3'],
         1,
       ]);

@@ -12,7 +12,7 @@ import { withTestRack } from '../harness/with-test-rack.ts';
  * version pair and with one worker.
  */
 const { first, every } = killPoints('kill-upgrade', 7);
-const ways = sampleOne('upgrade-paths', [
+const upgradePath = sampleOne('upgrade-paths', [
   { from: 'v1.11.6', to: 'v1.12.11', number: 238 },
   { from: 'v1.12.11', to: 'v1.13.9', number: 239 },
   { from: 'v1.13.9', to: 'v1.14.5', number: 240 },
@@ -53,28 +53,28 @@ async function endState(testRack: TestRack) {
  * The journal has no record between the install of the new version and the reboot, which is where a second install
  * would do the most harm.
  */
-function whenWritten(testRack: TestRack, tell: () => void): void {
+function whenWritten(testRack: TestRack, notify: () => void): void {
   for (const name of names)
     for (const { install } of testRack.rack.machine(name).disks)
-      if (install !== undefined) install.boot.onWritten = tell;
+      if (install !== undefined) install.boot.onWritten = notify;
 }
 
 /** One upgrade takes dozens of runs of the command, or more than a hundred with a kill after every record. */
 const timeout = isExhaustive ? 5_400_000 : 1_800_000;
 
 describe('rackwright upgrade, killed after journal records and after each install', () => {
-  it.concurrent.each(ways)(
+  it.concurrent.each(upgradePath)(
     'upgrades Talos $from to $to with one install per machine, and keeps existing cordons',
     async ({ from, to, number }) => {
       const size = {
         ...{ controlPlanes: 3, workers: names.length - 3 },
         ...{ talosVersion: from, kubernetesVersion: 'v1.34.1' },
       };
-      const wish = {
+      const options = {
         change: (scenario: Parameters<typeof resizeScenario>[0]) => resizeScenario(scenario, size),
         changeFile: (text: string) => resizeRackFile(text, size),
       };
-      await withTestRack(number, wish, async (testRack) => {
+      await withTestRack(number, options, async (testRack) => {
         expectExit(await testRack.up(), 0);
         await withKube(testRack, (kube) =>
           kube.change({ apiVersion: 'v1', kind: 'Node', metadata: { name: theirs }, spec: { unschedulable: true } }),

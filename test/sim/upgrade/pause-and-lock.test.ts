@@ -18,13 +18,13 @@ it('other operators can pause, abort, plan and finish an upgrade and lock a mach
     async (testRack) => {
       expectExit(await testRack.up(), 0);
       await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
-      const tell = async (...argv: string[]) =>
+      const runCommand = async (...argv: string[]) =>
         expect((await testRack.run([...argv, 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);
 
-      const telling: Promise<void>[] = [];
+      const notifications: Promise<void>[] = [];
       const first = await testRack.run(upgrade, {
         onEvent(event, _, kill) {
-          if (event.type === 'step.started' && event.step === 'upgrade/node-1') telling.push(tell('pause'));
+          if (event.type === 'step.started' && event.step === 'upgrade/node-1') notifications.push(runCommand('pause'));
           if (isPaused(event)) kill();
         },
       });
@@ -35,17 +35,17 @@ it('other operators can pause, abort, plan and finish an upgrade and lock a mach
       const second = await testRack.run(upgrade, {
         onEvent(event) {
           // Only once: a second signal would force an immediate stop.
-          if (isPaused(event) && telling.length === 1) telling.push(tell('abort'));
+          if (isPaused(event) && notifications.length === 1) notifications.push(runCommand('abort'));
         },
       });
       expectExit(second, 130);
       expect(second.events.at(-1)).toMatchObject({ next: expect.stringContaining('rackwright upgrade') as string });
-      await Promise.all(telling);
-      await tell('resume');
+      await Promise.all(notifications);
+      await runCommand('resume');
 
-      await tell('lock', 'node-2', '--reason', 'memory is changed');
+      await runCommand('lock', 'node-2', '--reason', 'memory is changed');
       expectExit(await testRack.run(upgrade), 3, 'rack/machine-locked');
-      await tell('unlock', 'node-2');
+      await runCommand('unlock', 'node-2');
 
       // One operator plans it, and another applies the plan without further options.
       const plan = ['plan', 'upgrade', 'rack.yaml', '--only', 'os', '--machine', 'node-2', '--out', 'node-2.yaml'];

@@ -77,8 +77,8 @@ describe('rackwright upgrade --only config', () => {
       await patches(testRack, { worker: [{ inline: cut }] });
       const lost = await testRack.run([...upgrade, '--yes']);
       expectExit(lost, 3, 'agent/settings-reverted');
-      const begun = lost.events.flatMap((event) => (event.type === 'step.started' ? [event.step] : []));
-      expect(begun).toEqual(['claim-cluster', 'settings/node-1']);
+      const started = lost.events.flatMap((event) => (event.type === 'step.started' ? [event.step] : []));
+      expect(started).toEqual(['claim-cluster', 'settings/node-1']);
       // The change was never confirmed, so the machine has reverted it.
       await patches(testRack, {});
       expect(await diff(testRack)).toBe(0);

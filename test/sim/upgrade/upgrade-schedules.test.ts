@@ -71,7 +71,7 @@ const examples: readonly (Partial<Schedule> & { readonly what: string })[] = [
  * How long the operator waits for progress. After that the run is interrupted, and machines that did not come back are
  * power-cycled.
  */
-const patience = minutes(4);
+const waitTimeout = minutes(4);
 
 /** Runs the command once, and presses Ctrl-C when it stops making progress. */
 async function runOnce(
@@ -86,7 +86,7 @@ async function runOnce(
   const watching = (async () => {
     while (!over.signal.aborted) {
       await testRack.clock.sleep(seconds(10), over.signal);
-      if (testRack.clock.monotonic() - heard > patience) interrupt();
+      if (testRack.clock.monotonic() - heard > waitTimeout) interrupt();
     }
   })();
   const run = await testRack.run(['upgrade', ...argv, '--yes'], {
@@ -119,7 +119,7 @@ async function keepPodOn(testRack: TestRack, node: string): Promise<void> {
 /** Returns the number of installs on each machine. */
 async function live(schedule: Schedule, number: number): Promise<Readonly<Record<string, number>>> {
   const { faults, stuckOn, isTwo, kills } = schedule;
-  const wish = {
+  const options = {
     change: (scenario: Parameters<typeof resizeScenario>[0]) => {
       const small = resizeScenario(scenario, size);
       const of = (name: string) => faults.filter((one) => one.machine === name).map((one) => one.fault);
@@ -128,7 +128,7 @@ async function live(schedule: Schedule, number: number): Promise<Readonly<Record
     changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   };
   const written: Record<string, number> = {};
-  await withTestRack(number, wish, async (testRack) => {
+  await withTestRack(number, options, async (testRack) => {
     expectExit(await testRack.up(), 0);
     await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
     if (stuckOn !== undefined) await keepPodOn(testRack, stuckOn);
@@ -172,9 +172,9 @@ async function check(testRack: TestRack, { faults, stuckOn }: Schedule, runs: re
   const cordoned = (await kube.list('v1', 'Node')).filter(isCordoned).map(({ metadata }) => metadata.name);
   await kube.close();
   // Only machines that did not come back stay cordoned.
-  const ill = faults.map((one) => one.machine as string);
+  const unhealthy = faults.map((one) => one.machine as string);
   expect(
-    cordoned.filter((name) => !ill.includes(name)),
+    cordoned.filter((name) => !unhealthy.includes(name)),
     story,
   ).toEqual([]);
 }

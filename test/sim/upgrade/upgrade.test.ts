@@ -99,13 +99,13 @@ describe('rackwright upgrade', () => {
       async (testRack) => {
         const second = await secondComputerWithKeys(testRack);
         const upgrades = () => testRack.rack.statistics().machines.get('node-1')?.upgrades.length;
-        const wishes = ['--machine', 'node-1', '--yes'];
-        const first = await testRack.run(['upgrade', 'rack.yaml', ...wishes], {
+        const args = ['--machine', 'node-1', '--yes'];
+        const first = await testRack.run(['upgrade', 'rack.yaml', ...args], {
           onEvent: ({ type }, _interrupt, kill) => (type === 'step.waiting' && upgrades() === 1 ? kill() : undefined),
         });
         expectExit(first, 'SIGKILL');
         await testRack.clock.sleep(minutes(2));
-        expectExit(await testRack.run(['upgrade', ...second, ...wishes]), 7, 'agent/upgrade-failed-elsewhere');
+        expectExit(await testRack.run(['upgrade', ...second, ...args]), 7, 'agent/upgrade-failed-elsewhere');
         expect(upgrades()).toBe(1);
       },
       withFault('node-1', { kind: 'upgrade-panics', times: 1 }),
@@ -161,7 +161,7 @@ describe('rackwright upgrade', () => {
     at({ controlPlanes: 1, workers: 1 }, async (testRack) => {
       const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       const metadata = { name: 'linstor-controller', namespace: 'default' };
-      const says = (path: string) => JSON.stringify(linstorAnswer(path)).replaceAll('"n1"', '"node-1"');
+      const answerOf = (path: string) => JSON.stringify(linstorAnswer(path)).replaceAll('"n1"', '"node-1"');
       await testRack.changeFile((text) => {
         const file = parse(text) as { machines: object[] };
         return stringify({
@@ -174,9 +174,9 @@ describe('rackwright upgrade', () => {
         kube.apply({
           ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata },
           data: {
-            'v1.nodes': says('nodes-online'),
-            'v1.view.storage-pools': says('view-storage-pools'),
-            'v1.view.resources': JSON.stringify([...(JSON.parse(says(resources)) as object[]), ...more]),
+            'v1.nodes': answerOf('nodes-online'),
+            'v1.view.storage-pools': answerOf('view-storage-pools'),
+            'v1.view.resources': JSON.stringify([...(JSON.parse(answerOf(resources)) as object[]), ...more]),
           },
         });
       await kube.apply({ apiVersion: 'v1', kind: 'Service', metadata, spec: { ports: [{ port: 3370 }] } });

@@ -36,11 +36,11 @@ export function fitColumns(
       .filter((column) => column !== sortBy)
       .reduce((left, next) => (fits(left, usefulWidth) ? left : left.filter(({ column }) => column !== next)), some);
   const below = told === undefined || fits(dropOptional(all), usefulWidth) ? undefined : heads.indexOf(told);
-  const kept = dropOptional(all.filter(({ column }) => column !== below));
+  const remaining = dropOptional(all.filter(({ column }) => column !== below));
   let most = columns;
-  while (most > minColumnWidth && !fits(kept, most)) most -= 1;
+  while (most > minColumnWidth && !fits(remaining, most)) most -= 1;
   return {
-    shown: kept.map(({ column, width }) => ({ column, width: Math.min(most, width) })),
+    shown: remaining.map(({ column, width }) => ({ column, width: Math.min(most, width) })),
     ...(below === undefined ? {} : { below }),
   };
 }

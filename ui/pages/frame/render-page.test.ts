@@ -10,7 +10,7 @@ import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts, sampleMachine } from '../sample-facts.fixture.ts';
 import { renderPage } from './render-page.ts';
 
-const look = { isUtf8: true, hasColour: true };
+const style = { isUtf8: true, hasColour: true };
 const textOf = (row: Row) => row.map(({ text }) => text).join('');
 
 function show(
@@ -20,7 +20,7 @@ function show(
 ) {
   const browser = { ...startNavigation(page), ...more };
   const place = { ...browser.place, cursor, ...(page === 'machine' ? { machine: 'cp-1' } : {}) };
-  return renderPage({ ...browser, place }, facts, { columns, rows }, millis(0), { ...look, isUtf8 }).map(textOf);
+  return renderPage({ ...browser, place }, facts, { columns, rows }, millis(0), { ...style, isUtf8 }).map(textOf);
 }
 
 describe('a frame', () => {
@@ -44,15 +44,17 @@ describe('a frame', () => {
   });
 
   it('shows the truncated cells of the selected row in full', () => {
-    const says = 'cp-2 is still joining etcd, and has no vote before it has read all that the others know';
+    const message = 'cp-2 is still joining etcd, and has no vote before it has read all that the others know';
     const checks = {
-      value: [{ severity: 'warning', part: 'etcd', kind: 'learner', says, next: 'rackwright status rack.yaml' }],
+      value: [
+        { severity: 'warning', part: 'etcd', kind: 'learner', says: message, next: 'rackwright status rack.yaml' },
+      ],
     } as const;
     expect(
       show('checks', { ...sampleFacts, checks })
         .join('\n')
         .replaceAll(/\s+/g, ' '),
-    ).toContain(says);
+    ).toContain(message);
   });
 
   it('drops the least important columns first on a narrow terminal', () => {

@@ -37,22 +37,22 @@ export function renderPage(
   facts: RackFacts,
   size: FrameSize,
   now: Millis,
-  look: TerminalStyle,
+  style: TerminalStyle,
 ): Row[] {
   const { place } = browser;
-  const content = contentAt(place, facts, now, look);
+  const content = contentAt(place, facts, now, style);
   const { columns, isShort = false, isStill = false } = size;
   const caveat = (content.caveat === undefined ? [] : wrapText(content.caveat, columns - 1))
     .slice(0, Math.min(maxCaveatRows, rowsOnPage(size) - 1))
     .map((text): Row => [{ text, tone: 'bad' }]);
-  const room = rowsOnPage(size) - caveat.length;
-  const { head, body, isPart, details } = renderRows(content, browser, { rows: room, columns }, look);
+  const availableRows = rowsOnPage(size) - caveat.length;
+  const { head, body, isPart, details } = renderRows(content, browser, { rows: availableRows, columns }, style);
   const above = [
-    titleRow(place, facts, columns, now, look),
+    titleRow(place, facts, columns, now, style),
     ...(isStill ? [] : [pagesRow(browser)]),
     ...caveat,
     head,
-    ...(isShort ? body : filled(body, room)),
+    ...(isShort ? body : filled(body, availableRows)),
     ...filled(details, detailRows),
   ];
   const cursor = cursorIn(content.rows, place);
@@ -61,9 +61,9 @@ export function renderPage(
   const last = isStill ? [] : fitted(footerRows(browser, facts, foot), above.length);
   return [...above.slice(0, above.length + 1 - last.length), ...last].map((row) =>
     cutRow(
-      row.map((one) => ({ ...one, text: printable(one.text, look) })),
+      row.map((one) => ({ ...one, text: printable(one.text, style) })),
       columns - 1,
-      look,
+      style,
     ),
   );
 }

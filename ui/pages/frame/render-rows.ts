@@ -24,8 +24,8 @@ export interface Table {
 export function renderRows(
   content: PageContent,
   browser: Navigation,
-  { rows: room, columns }: ScreenSize,
-  look: TerminalStyle,
+  { rows: availableRows, columns }: ScreenSize,
+  style: TerminalStyle,
 ): Table {
   const { heads, rows, empty } = content;
   const { sortBy } = browser.place;
@@ -34,21 +34,22 @@ export function renderRows(
   const named = (heads ?? []).map(
     (name, column): Cell => ({ text: column === sortBy ? `${name}*` : name, tone: 'quiet' }),
   );
-  const head = [{ text: between }, ...segmentsOf(named, fitted, false, look)];
+  const head = [{ text: between }, ...segmentsOf(named, fitted, false, style)];
   const cursor = cursorIn(rows, browser.place);
   const here = rows[cursor];
   if (here === undefined) {
     const body = wrapText(empty, columns - 1, between).map((text) => [{ text }]);
-    return { head, body: body.slice(0, room), isPart: false, details: [] };
+    return { head, body: body.slice(0, availableRows), isPart: false, details: [] };
   }
-  const heightOf = (row: PageRow | undefined) => (row === undefined ? room + 1 : belowOf(row, fitted) === '' ? 1 : 2);
+  const heightOf = (row: PageRow | undefined) =>
+    row === undefined ? availableRows + 1 : belowOf(row, fitted) === '' ? 1 : 2;
   let [first, last, height] = [cursor, cursor, heightOf(here)];
-  while (height + heightOf(rows[first - 1]) <= room / 2 + 1) height += heightOf(rows[--first]);
-  while (height + heightOf(rows[last + 1]) <= room) height += heightOf(rows[++last]);
-  while (height + heightOf(rows[first - 1]) <= room) height += heightOf(rows[--first]);
-  const body = rows.slice(first, last + 1).flatMap((row) => linesOf(row, row === here, browser, fitted, look));
+  while (height + heightOf(rows[first - 1]) <= availableRows / 2 + 1) height += heightOf(rows[--first]);
+  while (height + heightOf(rows[last + 1]) <= availableRows) height += heightOf(rows[++last]);
+  while (height + heightOf(rows[first - 1]) <= availableRows) height += heightOf(rows[--first]);
+  const body = rows.slice(first, last + 1).flatMap((row) => linesOf(row, row === here, browser, fitted, style));
   const isPart = last - first + 1 < rows.length;
-  return { head, body: body.slice(0, room), isPart, details: detailsOf(here, fitted, columns) };
+  return { head, body: body.slice(0, availableRows), isPart, details: detailsOf(here, fitted, columns) };
 }
 
 const belowOf = ({ cells }: PageRow, { below }: Fitted): string => (below === undefined ? '' : textOf(cells[below]));
@@ -58,11 +59,11 @@ function linesOf(
   isHere: boolean,
   { marked, place }: Navigation,
   fitted: Fitted,
-  look: TerminalStyle,
+  style: TerminalStyle,
 ): Row[] {
   const isMarked = place.machine === undefined && row.machine !== undefined && marked.has(row.machine);
   const pointer: Segment = { text: `${isHere ? '>' : ' '}${isMarked ? '*' : ' '}`, ...toneOf('', isHere || isMarked) };
-  const line = [pointer, ...segmentsOf(row.cells, fitted, isHere, look)];
+  const line = [pointer, ...segmentsOf(row.cells, fitted, isHere, style)];
   const text = belowOf(row, fitted);
   return text === '' ? [line] : [line, [{ text: indent + text, ...toneOf(row.cells[fitted.below ?? 0], isHere) }]];
 }
@@ -73,11 +74,11 @@ const toneOf = (cell: Cell | undefined, isHere: boolean): Pick<Segment, 'tone'> 
 };
 
 /** Lays out a row's cells. Unprintable characters are replaced first, because that can change the width. */
-const segmentsOf = (cells: readonly Cell[], { shown }: Fitted, isHere: boolean, look: TerminalStyle): Segment[] =>
+const segmentsOf = (cells: readonly Cell[], { shown }: Fitted, isHere: boolean, style: TerminalStyle): Segment[] =>
   shown.map(({ column, width }, at) => {
-    const text = printable(textOf(cells[column]), look);
+    const text = printable(textOf(cells[column]), style);
     const isLast = at === shown.length - 1;
-    return { text: isLast ? text : fitText(text, width, look) + between, ...toneOf(cells[column], isHere) };
+    return { text: isLast ? text : fitText(text, width, style) + between, ...toneOf(cells[column], isHere) };
   });
 
 function detailsOf({ cells }: PageRow, { shown, below }: Fitted, columns: number): Row[] {

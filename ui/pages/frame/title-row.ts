@@ -16,17 +16,17 @@ export function titleRow(
   facts: RackFacts,
   columns: number,
   now: Millis,
-  look: TerminalStyle,
+  style: TerminalStyle,
 ): Row {
   const { rack = 'no rack selected', checks } = facts;
   const problems = (checks.value ?? []).filter(({ severity }) => severity === 'critical' || severity === 'warning');
   const subject = machine === undefined ? '' : ` > ${machine}`;
   const problemCount = problems.length === 0 ? '' : `   ${plural(problems.length, 'problem')} (page 4)`;
-  const room = Math.max(0, columns - 1 - lengthOf(rack + subject + problemCount));
+  const availableWidth = Math.max(0, columns - 1 - lengthOf(rack + subject + problemCount));
   return [
     { text: rack, tone: 'loud' },
     { text: subject },
-    { text: cutText(`   ${runSummary(facts, now)}`, room, look), tone: facts.isRackBusy ? 'busy' : 'quiet' },
+    { text: cutText(`   ${runSummary(facts, now)}`, availableWidth, style), tone: facts.isRackBusy ? 'busy' : 'quiet' },
     { text: problemCount, tone: 'bad' },
   ];
 }
@@ -41,8 +41,8 @@ function runSummary(facts: RackFacts, now: Millis): string {
     steps.length === 0
       ? ''
       : `: ${steps.filter(({ status }) => status === 'done').length} of ${plural(steps.length, 'step')}`;
-  const begun = startedAt === undefined ? undefined : parseTimestamp(startedAt);
-  const span = begun === undefined ? '' : ` in ${renderDuration(millis(now - begun))}`;
+  const startTime = startedAt === undefined ? undefined : parseTimestamp(startedAt);
+  const span = startTime === undefined ? '' : ` in ${renderDuration(millis(now - startTime))}`;
   const left = run.paused === undefined && run.interrupted === undefined ? remainingTime(run, now) : undefined;
   const rest = left === undefined ? '' : `, about ${Math.ceil(left / minutes(1))} min left`;
   return `${subcommandOf(command)}${done}${span}${rest}${pauseSummary(run)}`;

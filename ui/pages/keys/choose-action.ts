@@ -10,14 +10,14 @@ import { stripApprovals } from './strip-approvals.ts';
  * immediately.
  */
 export function chooseAction(browser: Navigation, key: string, row: PageRow | undefined, facts: RackFacts): KeyResult {
-  const say = (word: string): KeyResult => ({ browser: { ...browser, word } });
+  const withNotice = (word: string): KeyResult => ({ browser: { ...browser, word } });
   const action = actions.find((one) => one.key === key && one.on.includes(browser.place.page));
   if (action === undefined) return { browser };
-  if (!isOffered(action, facts)) return say('Not available in read-only mode.');
+  if (!isOffered(action, facts)) return withNotice('Not available in read-only mode.');
   if (facts.rackFile === undefined)
-    return say('The rack file is not in this directory. Open the TUI in the directory that contains it.');
+    return withNotice('The rack file is not in this directory. Open the TUI in the directory that contains it.');
   const machines = machinesFor(action, browser, row);
-  if (typeof machines === 'string') return say(machines);
+  if (typeof machines === 'string') return withNotice(machines);
   const words = action.words({ machines, rackFile: facts.rackFile, row });
   if (action.onlyReads === true) {
     const state = facts.state === undefined ? [] : ['--state', facts.state];

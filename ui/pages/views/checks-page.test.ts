@@ -10,14 +10,14 @@ import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts } from '../sample-facts.fixture.ts';
 import { contentAt } from '../visible-rows.ts';
 
-const look = { isUtf8: true, hasColour: false };
+const style = { isUtf8: true, hasColour: false };
 const browser = startNavigation('checks');
-const rowsOf = (facts: RackFacts) => contentAt(browser.place, facts, millis(0), look).rows;
+const rowsOf = (facts: RackFacts) => contentAt(browser.place, facts, millis(0), style).rows;
 const firstWords = (facts: RackFacts) => rowsOf(facts).map(({ cells }) => cells.slice(0, 2).map(textOf).join(' '));
 
 /** Returns the command that `v` opens on the first row, or the message shown instead. */
 function override(facts: RackFacts): string | undefined {
-  const shown = { facts, now: millis(0), look, rowsOnPage: 10 };
+  const shown = { facts, now: millis(0), look: style, rowsOnPage: 10 };
   const { typing, word } = pressKey(browser, { text: 'v' }, shown).browser;
   return typing?.what === 'reason' ? typing.words.join(' ') : word;
 }
@@ -77,7 +77,7 @@ describe('the checks page', () => {
   it('warns that gate results are missing, so that they are not assumed to pass', () => {
     const checks = { value: [{ severity: 'ok', part: 'flux', kind: 'summary', says: 'All is applied.' }] } as const;
     const caveatWith = (gates: RackFacts['gates']) =>
-      contentAt(browser.place, { ...sampleFacts, checks, gates }, millis(0), look).caveat;
+      contentAt(browser.place, { ...sampleFacts, checks, gates }, millis(0), style).caveat;
     expect(caveatWith({})).toMatch(/Gate results .* loading/);
     expect(caveatWith({ problem: 'cp-1 does not answer' })).toMatch(/Gate results .* cp-1 does not answer/);
     expect(caveatWith({ value: [] })).toBeUndefined();

@@ -8,10 +8,10 @@ const listedPage = (
   ...head,
   content: (facts) => {
     const { value, problem } = facts[head.name];
-    const rows = (value?.rows ?? []).map(({ id, cells, machines: [machine, ...others], isTrouble }) => ({
+    const rows = (value?.rows ?? []).map(({ id, cells, machines: [machine, ...others], isProblem }) => ({
       id,
       ...(machine === undefined || others.length > 0 ? {} : { machine }),
-      cells: isTrouble === true ? cells.map((text) => ({ text, tone: 'bad' as const })) : cells,
+      cells: isProblem === true ? cells.map((text) => ({ text, tone: 'bad' as const })) : cells,
     }));
     if (value === undefined) return { rows, empty: problem ?? 'Loading...' };
     return { ...columns, heads: value.heads, rows, empty, caveat: staleWarning(facts[head.name]) };

@@ -15,10 +15,10 @@ const latestEntries = 10;
 export const machinePage: Page = {
   name: 'machine',
   about: 'one machine: steps, checks, hardware, disks, storage, boot, journal and kernel log',
-  content: (facts, { machine = '' }, now, look) => {
+  content: (facts, { machine = '' }, now, style) => {
     const { run, machines, places, kernel } = facts;
     const report = machines.value?.find(({ name, macs }) => name === machine || macs.some((mac) => mac === machine));
-    const isStranger = machine.includes(':');
+    const isUnknownMachine = machine.includes(':');
     const name = report?.name ?? machine;
     const steps = run.steps.filter((step) => step.machine === name);
     const sections = {
@@ -27,7 +27,7 @@ export const machinePage: Page = {
       Details:
         report === undefined
           ? [machines.problem ?? (machines.value === undefined ? 'Loading...' : 'The machine has not responded yet.')]
-          : describeMachine(report, look),
+          : describeMachine(report, style),
       Storage: linesAbout(name, facts.storage),
       'Last boot': bootLines(machine, facts, now),
       'Journal (newest first)': linesAbout(name, facts.journal).slice(0, latestEntries),
@@ -36,7 +36,7 @@ export const machinePage: Page = {
         ...(kernel.problem === undefined ? [] : [kernel.problem]),
       ],
     };
-    const subject = isStranger && report?.name === undefined ? { stranger: machine } : { machine: name };
+    const subject = isUnknownMachine && report?.name === undefined ? { stranger: machine } : { machine: name };
     const rows = Object.entries(sections).flatMap(([title, lines]) =>
       (lines.length === 0 ? [] : ['', `${title}:`, ...lines.map((line) => `  ${line}`)]).map(
         // IDs are per section, so that changes in one section do not move the cursor in another.

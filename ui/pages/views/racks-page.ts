@@ -10,13 +10,13 @@ export const racksPage: Page = {
   content: (facts, _, __, { isUtf8 }) => (facts.rack === undefined ? rackPicker(facts) : rackLayout(facts, isUtf8)),
 };
 
-const order = new Intl.Collator('en', { numeric: true });
+const collator = new Intl.Collator('en', { numeric: true });
 
 /** Sorts by rack name, then from top to bottom. Machines without a position come last, in rack file order. */
 function comparePlaces({ place: one }: MachineSummary, { place: other }: MachineSummary): number {
   if (one?.rack !== other?.rack) {
     if (one?.rack === undefined) return 1;
-    return other?.rack === undefined ? -1 : order.compare(one.rack, other.rack);
+    return other?.rack === undefined ? -1 : collator.compare(one.rack, other.rack);
   }
   return (other?.unit ?? 0) - (one?.unit ?? 0);
 }

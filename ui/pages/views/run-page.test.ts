@@ -9,10 +9,10 @@ import { startNavigation } from '../navigation.ts';
 import type { RackFacts } from '../rack-facts.ts';
 import { sampleFacts } from '../sample-facts.fixture.ts';
 
-const look = { isUtf8: true, hasColour: false };
+const style = { isUtf8: true, hasColour: false };
 const now = millis(Date.UTC(2026, 8, 11, 12));
 const command = "rackwright up rack.yaml --yes --confirm cp-1 --retry=reset/cp-2 -o json --override 'cpu=a test'";
-const asking = ['up', 'rack.yaml', '--override', 'cpu=a test'];
+const argv = ['up', 'rack.yaml', '--override', 'cpu=a test'];
 const step = { step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1' };
 
 const after = (...events: Event[]): RackFacts => ({
@@ -22,20 +22,20 @@ const after = (...events: Event[]): RackFacts => ({
 
 function press(key: KeyPress, facts: RackFacts, cursor = '') {
   const browser = { ...startNavigation('run'), place: { page: 'run', filter: '', cursor } } as const;
-  return pressKey(browser, key, { facts, now, look, rowsOnPage: 10 }).browser;
+  return pressKey(browser, key, { facts, now, look: style, rowsOnPage: 10 }).browser;
 }
 
 describe('a run that was killed', () => {
   const killed = after({ type: 'step.started', ...step });
 
   it('is not shown as active', () => {
-    const rows = renderPage(startNavigation('run'), killed, { columns: 200, rows: 24 }, now, look);
+    const rows = renderPage(startNavigation('run'), killed, { columns: 200, rows: 24 }, now, style);
     const text = rows.map((row) => row.map((one) => one.text).join('')).join('\n');
     expect(text).toMatch(/up terminated unexpectedly[^]*\? cp-1 +0\/1 +Install Talos +not finished/);
   });
 
   it('is resumed with Enter, without its earlier confirmations', () => {
-    expect(press({ name: 'enter' }, killed).proposal).toEqual({ words: asking });
+    expect(press({ name: 'enter' }, killed).proposal).toEqual({ words: argv });
   });
 
   it('cannot be resumed during another run, in read-only mode or from the folder of another rack', () => {
@@ -58,12 +58,12 @@ describe('a finished run', () => {
   it('proposes --retry for a non-idempotent step, with a caution', () => {
     const remedy = 'Check the machine before you repeat the step.';
     const { proposal } = press({ text: 't' }, failedWith(remedy, { retry: 'install/cp-1' }), 'cp-1');
-    expect(proposal?.words).toEqual([...asking, '--retry', 'install/cp-1']);
+    expect(proposal?.words).toEqual([...argv, '--retry', 'install/cp-1']);
     expect(proposal?.caution).toContain(remedy);
   });
 
   it('adds no --retry when rerunning the command is enough', () => {
-    expect(press({ text: 't' }, failedWith('Run it again.'), 'cp-1').proposal?.words).toEqual(asking);
+    expect(press({ text: 't' }, failedWith('Run it again.'), 'cp-1').proposal?.words).toEqual(argv);
   });
 
   it('offers no retry when nothing failed', () => {

@@ -47,9 +47,9 @@ function markUnfinished({ active, ...lane }: Lane): Lane {
 function resumeRows({ command, outcome }: RunView): readonly PageRow[] {
   const next = outcome === undefined ? command : (outcome.next ?? '');
   const fault = outcome?.fault;
-  const says = fault === undefined ? next : `${fault.title}. ${fault.remedy}`;
-  if (says === '') return [];
-  const cells = [{ text: '  next', tone: 'loud' } as const, '', '', '', says];
+  const message = fault === undefined ? next : `${fault.title}. ${fault.remedy}`;
+  if (message === '') return [];
+  const cells = [{ text: '  next', tone: 'loud' } as const, '', '', '', message];
   return [{ id: '/next', cells, ...(next === '' ? {} : { next }) }];
 }
 

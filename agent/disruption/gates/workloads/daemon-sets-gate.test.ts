@@ -16,7 +16,7 @@ const nodes = Object.entries({ a: 'True', b: 'True', dead: 'Unknown' }).map(([na
   status: ready(status),
 }));
 
-function ask(where: Parameters<typeof daemonSetsGate>[0], ...pods: ReturnType<typeof pod>[]) {
+function evaluate(where: Parameters<typeof daemonSetsGate>[0], ...pods: ReturnType<typeof pod>[]) {
   const client = {
     list: async (_: string, kind: string) => (kind === 'Pod' ? pods : nodes),
     podsOn: async (name: string) => pods.filter(({ spec }) => spec.nodeName === name),
@@ -29,16 +29,16 @@ function ask(where: Parameters<typeof daemonSetsGate>[0], ...pods: ReturnType<ty
 
 describe('daemonSetsGate', () => {
   it("holds an uncordon until the node's own DaemonSet pods are ready", async () => {
-    expect(await ask({ on: 'a' }, pod('a', 'False'))).toEqual(wait('net/cilium on a is not ready'));
-    expect(await ask({ on: 'a' }, pod('a', 'True'), pod('a', 'False', 'Job'), pod('b', 'False'))).toEqual(pass);
+    expect(await evaluate({ on: 'a' }, pod('a', 'False'))).toEqual(wait('net/cilium on a is not ready'));
+    expect(await evaluate({ on: 'a' }, pod('a', 'True'), pod('a', 'False', 'Job'), pod('b', 'False'))).toEqual(pass);
   });
 
   it('passes at once for the only schedulable node, whose DaemonSets may depend on a pending pod', async () => {
-    expect(await ask({ on: 'b' }, pod('b', 'False'))).toEqual(pass);
+    expect(await evaluate({ on: 'b' }, pod('b', 'False'))).toEqual(pass);
   });
 
   it('holds a drain until the DaemonSet pods of the receiving nodes are ready', async () => {
-    expect(await ask({ beside: ['a'] }, pod('b', 'False'))).toEqual(wait('net/cilium on b is not ready'));
-    expect(await ask({ beside: ['a'] }, pod('a', 'False'), pod('dead', 'False'))).toEqual(pass);
+    expect(await evaluate({ beside: ['a'] }, pod('b', 'False'))).toEqual(wait('net/cilium on b is not ready'));
+    expect(await evaluate({ beside: ['a'] }, pod('a', 'False'), pod('dead', 'False'))).toEqual(pass);
   });
 });

@@ -3,7 +3,7 @@ import type { KubeClient } from '../../../../cluster/index.ts';
 import { evaluateGates, pass, wait } from '../../../../core/plan/gate.ts';
 import { drainGates } from './drain-gates.ts';
 
-function ask(kind: string, ...statuses: readonly object[]) {
+function evaluate(kind: string, ...statuses: readonly object[]) {
   const objects = statuses.map((status, at) => ({ metadata: { name: `one-${at}`, namespace: 'shop' }, status }));
   const client = { list: async (_: string, asked: string) => (asked === kind ? objects : []) } as unknown as KubeClient;
   const gates = drainGates(['w-1'], (use) => use(client));
@@ -13,13 +13,15 @@ function ask(kind: string, ...statuses: readonly object[]) {
 describe('otherStorageGate', () => {
   it('waits until Ceph reports HEALTH_OK', async () => {
     const warning = { ceph: { health: 'HEALTH_WARN', details: { PG_DEGRADED: {}, OSD_DOWN: {} } } };
-    expect(await ask('CephCluster', warning)).toEqual(wait('CephCluster one-0 is HEALTH_WARN (PG_DEGRADED, OSD_DOWN)'));
-    expect(await ask('CephCluster', {})).toEqual(wait('CephCluster one-0 is of unknown health'));
-    expect(await ask('CephCluster', { ceph: { health: 'HEALTH_OK' } })).toMatchObject(pass);
+    expect(await evaluate('CephCluster', warning)).toEqual(
+      wait('CephCluster one-0 is HEALTH_WARN (PG_DEGRADED, OSD_DOWN)'),
+    );
+    expect(await evaluate('CephCluster', {})).toEqual(wait('CephCluster one-0 is of unknown health'));
+    expect(await evaluate('CephCluster', { ceph: { health: 'HEALTH_OK' } })).toMatchObject(pass);
   });
 
   it('waits for a degraded Longhorn volume, and ignores a detached one', async () => {
-    const volumes = (...all: string[]) => ask('Volume', ...all.map((robustness) => ({ robustness })));
+    const volumes = (...all: string[]) => evaluate('Volume', ...all.map((robustness) => ({ robustness })));
     expect(await volumes('healthy', 'degraded', 'faulted')).toEqual(
       wait('Longhorn volume one-1 is degraded (and 1 more unhealthy)'),
     );
@@ -31,14 +33,14 @@ describe('rolloutGate', () => {
   const release = (status: string, reason: string) => ({ conditions: [{ type: 'Ready', status, reason }] });
 
   it('waits while a HelmRelease is progressing', async () => {
-    expect(await ask('HelmRelease', release('Unknown', 'Progressing'))).toEqual(
+    expect(await evaluate('HelmRelease', release('Unknown', 'Progressing'))).toEqual(
       wait('HelmRelease rollout in progress: shop/one-0'),
     );
   });
 
   it('passes for a HelmRelease that is ready or has failed', async () => {
     const ended = [release('True', 'InstallSucceeded'), release('False', 'UpgradeFailed')];
-    expect(await ask('HelmRelease', ...ended)).toMatchObject(pass);
+    expect(await evaluate('HelmRelease', ...ended)).toMatchObject(pass);
   });
 });
 

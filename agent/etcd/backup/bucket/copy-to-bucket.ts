@@ -54,13 +54,13 @@ export async function listBucketBackups(rack: string, bucket: Bucket, signal: Ab
  */
 export async function pruneBucketBackups(
   { rack, bucket }: { readonly rack: string; readonly bucket: Bucket },
-  keep: RetentionPolicy,
+  retention: RetentionPolicy,
   taken: string,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const takenAt = parseBackupTime(rack, basename(taken));
   if (takenAt === undefined) return [];
-  const old = backupsPastRetention(await listBucketBackups(rack, bucket, signal), keep, takenAt);
+  const old = backupsPastRetention(await listBucketBackups(rack, bucket, signal), retention, takenAt);
   for (const { name } of old) await bucket.remove(name, signal);
   return old.map(({ path }) => path);
 }

@@ -70,6 +70,9 @@ function toFault(thrown: unknown, address: string): unknown {
   if (thrown instanceof Fault || !(thrown instanceof Error)) return thrown;
   const status = (thrown as { $metadata?: { httpStatusCode?: number } }).$metadata?.httpStatusCode;
   if (status === undefined) return thrown;
-  const says = `${thrown.name}: ${thrown.message.split('\n', 1)[0]} (${status})`;
-  return (status >= 500 || status === 429 ? bucketServerError : bucketRefused)({ address, says }, { cause: thrown });
+  const message = `${thrown.name}: ${thrown.message.split('\n', 1)[0]} (${status})`;
+  return (status >= 500 || status === 429 ? bucketServerError : bucketRefused)(
+    { address, says: message },
+    { cause: thrown },
+  );
 }

@@ -17,12 +17,12 @@ export async function recordingFailure<Result>(
   files: Pick<Files, 'readText' | 'writeAtomically'>,
   work: () => Promise<Result>,
 ): Promise<Result> {
-  const keep = (why: string) => files.writeAtomically(pathOf(chore, stateDirectory), why, 0o600);
+  const save = (why: string) => files.writeAtomically(pathOf(chore, stateDirectory), why, 0o600);
   const result = await work().catch(async (thrown: unknown) => {
     // A full disk must not hide the original fault.
-    if (!signal.aborted) await keep(faultFrom(thrown).message).catch(() => undefined);
+    if (!signal.aborted) await save(faultFrom(thrown).message).catch(() => undefined);
     throw thrown;
   });
-  if ((await readLastFailure(chore, stateDirectory, files)) !== undefined) await keep('');
+  if ((await readLastFailure(chore, stateDirectory, files)) !== undefined) await save('');
   return result;
 }

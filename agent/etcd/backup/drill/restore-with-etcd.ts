@@ -70,7 +70,7 @@ export async function restoreWithEtcd(
   ).then(({ output }) => {
     ended = output;
   });
-  const etcdctl = (...asked: readonly string[]) => run('etcdctl', '--endpoints', clients, ...asked, '-w', 'json');
+  const etcdctl = (...args: readonly string[]) => run('etcdctl', '--endpoints', clients, ...args, '-w', 'json');
   try {
     const since = clock.monotonic();
     let status = await etcdctl('endpoint', 'status');

@@ -28,14 +28,14 @@ export const etcdCorrupt: RecoveryCase = {
       .map((error) => error.trim());
     if (evidence.length === 0) return undefined;
     const machine = corruptMemberOf(facts)?.seat?.machine?.name;
-    const says = `etcd has detected corrupt data on ${machine ?? 'a member'} and rejects writes`;
-    return { says, evidence, ...(machine === undefined ? {} : { machine }) };
+    const message = `etcd has detected corrupt data on ${machine ?? 'a member'} and rejects writes`;
+    return { says: message, evidence, ...(machine === undefined ? {} : { machine }) };
   },
-  async recover(rack, { says, machine }, { approval }, facts) {
+  async recover(rack, { says: message, machine }, { approval }, facts) {
     const culprit = corruptMemberOf(facts);
     if (culprit === undefined)
       throw manualRecovery({
-        says: `${says}; the alarm does not identify a single member`,
+        says: `${message}; the alarm does not identify a single member`,
         remedy:
           "Do not disarm the alarm yet. talosctl logs etcd on the leader shows each member's hash. Remove the members that differ from the majority (talosctl etcd leave), then run talosctl etcd alarm disarm and rackwright recover.",
       });

@@ -33,8 +33,8 @@ export const etcdSlow: RecoveryCase = perMachineCase({
     const remedy = `Move other writers off the system disk of ${slow.join(', ')}, or replace the disk: rackwright describe machine ${machine} identifies it`;
     if (!slow.includes(leader) || slow.length === slowSyncs.size) throw manualRecovery({ says, remedy });
     const entry = ensureMachine(rack.options.rackFile.spec, leader);
-    const wish = { machines: [entry], approval, done: `${leader} is no longer the etcd leader. ${remedy}` };
-    return runProposal(rack, await proposeSteps(rack, [stepDown(entry, rack.cluster)], wish));
+    const options = { machines: [entry], approval, done: `${leader} is no longer the etcd leader. ${remedy}` };
+    return runProposal(rack, await proposeSteps(rack, [stepDown(entry, rack.cluster)], options));
   },
 });
 

@@ -16,8 +16,11 @@ async function answer(spec: RackSpec, restored: readonly KubeObject[]): Promise<
     get: async (_version, kind) => restored.find((one) => one.kind === kind),
     list: async () => [],
   };
-  const said = await fluxGate(spec, (use) => use(client as KubeClient)).check(undefined, new AbortController().signal);
-  return said.kind === 'stop' ? said.fault.message : said.kind;
+  const verdict = await fluxGate(spec, (use) => use(client as KubeClient)).check(
+    undefined,
+    new AbortController().signal,
+  );
+  return verdict.kind === 'stop' ? verdict.fault.message : verdict.kind;
 }
 
 describe('Flux after a restore', () => {

@@ -23,10 +23,10 @@ it('looks past any number of future-dated backups', async () => {
   const folder = await mkdtemp(`${tmpdir()}/rackwright-choose-`);
   onTestFinished(() => rm(folder, { recursive: true }));
   const [clock, identity] = [new VirtualClock(), await createAgeIdentity()];
-  const keep = (at: Date, revision: number) =>
+  const writeBackup = (at: Date, revision: number) =>
     writeFile(`${folder}/${backupNameOf('lab', at)}`, encryptStream(snapshotAt(revision), identity));
-  for (const day of [1, 2, 3, 4, 5]) await keep(new Date(`2099-01-0${day}`), day);
-  await keep(clock.now(), 90);
+  for (const day of [1, 2, 3, 4, 5]) await writeBackup(new Date(`2099-01-0${day}`), day);
+  await writeBackup(clock.now(), 90);
   const ports = { clock, files: nodeFiles, largeFiles: nodeLargeFiles };
   const chosen = await chooseBackup({ rack: 'lab', folder, members: 3 }, [identity], ports);
   expect(chosen?.content.revision).toBe(90);

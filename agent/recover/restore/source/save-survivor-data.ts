@@ -16,14 +16,14 @@ export async function saveSurvivorData(
   ports: Parameters<typeof saveSnapshot>[2],
 ): Promise<string | undefined> {
   const { signal, folder } = place;
-  const keep = async (pieces: AsyncIterable<Uint8Array>) =>
+  const save = async (pieces: AsyncIterable<Uint8Array>) =>
     (await saveSnapshot({ machine, pieces }, place, ports)).path;
   const { kind } = await readEtcdMembership(client, signal);
   if (kind === 'none') return undefined;
-  if (kind === 'member') return keep(client.etcdSnapshot({ signal }));
+  if (kind === 'member') return save(client.etcdSnapshot({ signal }));
   const file = await ports.largeFiles.scratch(folder, client.readFile('/var/lib/etcd/member/snap/db', { signal }));
   try {
-    return await keep(snapshotOfDatabase(file, `The etcd database file on ${machine}`));
+    return await save(snapshotOfDatabase(file, `The etcd database file on ${machine}`));
   } finally {
     await file.close();
   }

@@ -25,9 +25,9 @@ it.each([
     entry: { name: 'n1' },
     observation: { version: 'v1.13.9', ...observation },
   } as unknown as ObservedMachine;
-  const said = await ensureReleaseReady(rack, [seen], 'v1.14.4').then(
+  const message = await ensureReleaseReady(rack, [seen], 'v1.14.4').then(
     () => 'ready',
     (thrown: unknown) => faultFrom(thrown).message,
   );
-  expect(said).toMatch(end);
+  expect(message).toMatch(end);
 });

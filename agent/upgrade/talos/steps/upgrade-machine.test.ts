@@ -7,11 +7,11 @@ import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
 import { upgradeMachine } from './upgrade-machine.ts';
 
 const entry = { name: 'w-1', role: 'worker', address: '10.0.0.21', disk: {} } as MachineSpec;
-const told = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
+const history = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
 
 /** The step for a machine in this observed state, and the failures that it recorded. */
 function stepFor(see: () => Partial<TalosObservation>) {
-  const kept: string[] = [];
+  const retained: string[] = [];
   const clock = new VirtualClock();
   const step = upgradeMachine({
     ...{
@@ -20,7 +20,7 @@ function stepFor(see: () => Partial<TalosObservation>) {
       after: [],
       gates: [],
       lastGates: [],
-      markBegun: async () => undefined,
+      markStarted: async () => undefined,
       isMarked: async () => false,
       pullInstaller: async () => undefined,
       journal: { append: async () => undefined },
@@ -30,18 +30,18 @@ function stepFor(see: () => Partial<TalosObservation>) {
     find: async () => ({ mode: 'configured', stage: 'running', bootMark: 'before', ...see() }) as TalosObservation,
     talos: async () => ({ booted: 'Talos-v1.13.8.efi', next: 'Talos-v1.13.8.efi' }) as never,
     recordFailure: async (_entry, why) => {
-      kept.push(why);
+      retained.push(why);
       return undefined;
     },
   });
-  return { clock, kept, check: () => step.check(told, new AbortController().signal) };
+  return { clock, kept: retained, check: () => step.check(history, new AbortController().signal) };
 }
 
 describe('replaceSystem, after the upgrade has started', () => {
   it("does not retry after a fallback, and saves the machine's log", async () => {
-    const { check, kept } = stepFor(() => ({ version: 'v1.13.8', bootMark: 'after' }));
+    const { check, kept: retained } = stepFor(() => ({ version: 'v1.13.8', bootMark: 'after' }));
     await expect(check()).rejects.toMatchObject({ code: 'agent/fell-back', exitCode: 7 });
-    expect(kept).toHaveLength(1);
+    expect(retained).toHaveLength(1);
   });
 
   it.each([
@@ -54,16 +54,16 @@ describe('replaceSystem, after the upgrade has started', () => {
     ],
     ['hangs during shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
   ])('fails for a machine that %s for longer than any firmware needs', async (_what, see, last) => {
-    const { check, clock, kept } = stepFor(see);
+    const { check, clock, kept: retained } = stepFor(see);
     await check().catch(() => undefined);
     await clock.sleep(minutes(24));
-    expect(kept).toEqual([]);
+    expect(retained).toEqual([]);
     await check().catch(() => undefined);
     await clock.sleep(minutes(2));
     await expect(check()).rejects.toMatchObject({
       code: 'agent/not-back',
       message: expect.stringMatching(last) as string,
     });
-    expect(kept).toHaveLength(1);
+    expect(retained).toHaveLength(1);
   });
 });

@@ -43,7 +43,7 @@ export interface UpgradeMachineOptions extends WatchReboot {
   readonly after: readonly string[];
   readonly talos: ClusterAccess['talos'];
   /** Records the machine's current boot on its Node, for other computers, before anything is written. */
-  readonly markBegun: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
+  readonly markStarted: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
   /** Whether the Node shows that an upgrade was started during this boot, on any computer. */
   readonly isMarked: (observation: TalosObservation, signal: AbortSignal) => Promise<boolean>;
   /** Pulls the installer image unless the machine has it. */
@@ -72,7 +72,7 @@ export function upgradeMachine(options: UpgradeMachineOptions): Step {
     gates,
     lastGates,
     hasGoneBack,
-    markBegun,
+    markStarted,
     isMarked,
     pullInstaller,
     journal,
@@ -131,7 +131,7 @@ export function upgradeMachine(options: UpgradeMachineOptions): Step {
           if ('image' in memory)
             await journal.append({ type: 'step.started', step: upgradeStepId(name), memory: { ...memory, image } });
         };
-        await markBegun(observation, signal);
+        await markStarted(observation, signal);
         const usesLegacyUpgradeApi = !hasLifecycleApi(observation.version);
         if (!isWritten && !usesLegacyUpgradeApi) {
           await pullInstaller(signal);

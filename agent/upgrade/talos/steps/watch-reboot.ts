@@ -94,11 +94,11 @@ export async function recordFallback(
  * before it is ready, and the previous one would look healthy. A dry run also calls it for machines whose upgrade has
  * not started.
  */
-export function findOnNewVersion(watch: WatchReboot, isBegun: (name: string) => boolean): FindMachine {
+export function findOnNewVersion(watch: WatchReboot, wasStarted: (name: string) => boolean): FindMachine {
   const findAfterReboot = findRebooting(watch);
   let hasAnswered = false;
   return async (entry, signal) => {
-    const hasStarted = hasAnswered || isBegun(entry.name);
+    const hasStarted = hasAnswered || wasStarted(entry.name);
     const observation = await (hasStarted ? findAfterReboot : watch.find)(entry, signal);
     if (runsTarget(observation, watch.target)) hasAnswered = true;
     else if (hasStarted) throw await recordFallback(watch, observation);

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { maintenanceIdentity } from '../../../../simulator/sim-pki.ts';
 import { nodeClock } from '../../host/node-clock.ts';
-import { askHttp } from './request-http.ts';
+import { fetchHttp } from './request-http.ts';
 
 const servers: Server[] = [];
 afterEach(async () => {
@@ -25,29 +25,29 @@ async function serve(answer: RequestListener): Promise<string> {
 
 const { signal } = new AbortController();
 
-describe('askHttp with anyCertificate', () => {
+describe('fetchHttp with anyCertificate', () => {
   it('returns the response without following redirects', async () => {
     const url = await serve((_request, response) => {
       response
         .writeHead(301, { location: 'https://elsewhere.invalid/', 'X-Is': 'a' })
         .end('{"RedfishVersion":"1.15.0"}');
     });
-    const answer = await askHttp({ method: 'GET', url, anyCertificate: true }, signal);
+    const answer = await fetchHttp({ method: 'GET', url, anyCertificate: true }, signal);
     expect(answer).toMatchObject({ status: 301, headers: { 'x-is': 'a' }, text: '{"RedfishVersion":"1.15.0"}' });
   });
 
   it('rejects an untrusted certificate unless the option is set', async () => {
     const url = await serve((_request, response) => void response.end('{}'));
-    await expect(askHttp({ method: 'GET', url }, signal)).rejects.toMatchObject({ code: 'platform/http-unanswered' });
+    await expect(fetchHttp({ method: 'GET', url }, signal)).rejects.toMatchObject({ code: 'platform/http-unanswered' });
   });
 
   it('limits the response to 1 MB and reports why a request failed', async () => {
     const url = await serve((_request, response) => void response.end('x'.repeat(3_000_000)));
-    const asked = (from: string) => askHttp({ method: 'GET', url: from, anyCertificate: true }, signal);
-    await expect(asked(url)).rejects.toMatchObject({ message: expect.stringContaining('exceeds 1 MB') as string });
+    const fetchFrom = (from: string) => fetchHttp({ method: 'GET', url: from, anyCertificate: true }, signal);
+    await expect(fetchFrom(url)).rejects.toMatchObject({ message: expect.stringContaining('exceeds 1 MB') as string });
     const [gone] = servers.splice(0);
     gone?.closeAllConnections();
     await new Promise((closed) => void gone?.close(closed));
-    await expect(asked(url)).rejects.toMatchObject({ message: expect.stringContaining('ECONNREFUSED') as string });
+    await expect(fetchFrom(url)).rejects.toMatchObject({ message: expect.stringContaining('ECONNREFUSED') as string });
   });
 });

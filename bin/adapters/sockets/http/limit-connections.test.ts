@@ -11,16 +11,16 @@ afterEach(() => {
 
 /** Starts a server that never finishes a response, with clients on loopback addresses. */
 async function serving(caps: ConnectionLimits) {
-  const asked: { socket: Socket; response: ServerResponse }[] = [];
+  const requests: { socket: Socket; response: ServerResponse }[] = [];
   const server = createServer((request, response) => {
-    asked.push({ socket: request.socket, response });
+    requests.push({ socket: request.socket, response });
     response.writeHead(200).write('begun');
   });
   const moved = limitConnections(server, caps);
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   open.push({ destroy: () => server.close().closeAllConnections() });
-  const ask = async (localAddress: string) => {
+  const sendRequest = async (localAddress: string) => {
     const client = connect({ port: (server.address() as AddressInfo).port, host: '127.0.0.1', localAddress });
     open.push(client);
     const closed = new Promise<'closed'>((resolve) => client.on('close', () => resolve('closed')));
@@ -28,35 +28,39 @@ async function serving(caps: ConnectionLimits) {
     await once(client, 'data');
     return { client, closed };
   };
-  return { ask, asked, moved };
+  return { ask: sendRequest, asked: requests, moved };
 }
 
 describe('limitConnections', () => {
   it('closes the longest-idle connection to admit a new client', async () => {
-    const { ask, asked, moved } = await serving({ total: 3, perAddress: 2, patienceMillis: 60_000 });
-    const [first, second] = [await ask('127.0.0.2'), await ask('127.0.0.3')];
-    await ask('127.0.0.4');
-    moved(asked[0]!.socket);
-    await ask('127.0.0.5');
+    const {
+      ask: sendRequest,
+      asked: requests,
+      moved,
+    } = await serving({ total: 3, perAddress: 2, timeoutMillis: 60_000 });
+    const [first, second] = [await sendRequest('127.0.0.2'), await sendRequest('127.0.0.3')];
+    await sendRequest('127.0.0.4');
+    moved(requests[0]!.socket);
+    await sendRequest('127.0.0.5');
     expect(await Promise.race([first.closed, second.closed.then(() => 'the second')])).toBe('the second');
   });
 
   it('limits the connections per address', async () => {
-    const { ask } = await serving({ total: 100, perAddress: 2, patienceMillis: 60_000 });
-    const other = await ask('127.0.0.3');
-    const first = await ask('127.0.0.2');
-    await ask('127.0.0.2');
-    await ask('127.0.0.2');
+    const { ask: sendRequest } = await serving({ total: 100, perAddress: 2, timeoutMillis: 60_000 });
+    const other = await sendRequest('127.0.0.3');
+    const first = await sendRequest('127.0.0.2');
+    await sendRequest('127.0.0.2');
+    await sendRequest('127.0.0.2');
     expect(await Promise.race([first.closed, other.closed.then(() => 'the other')])).toBe('closed');
   });
 
   it('resets the connection of a client that stops reading', async () => {
-    const { ask, asked } = await serving({ total: 100, perAddress: 2, patienceMillis: 50 });
-    const still = await ask('127.0.0.2');
+    const { ask: sendRequest, asked: requests } = await serving({ total: 100, perAddress: 2, timeoutMillis: 50 });
+    const still = await sendRequest('127.0.0.2');
     still.client.pause();
     const failed = once(still.client, 'error');
-    asked[0]!.response.write(Buffer.alloc(64 * 1024 * 1024));
-    await once(asked[0]!.socket, 'close');
+    requests[0]!.response.write(Buffer.alloc(64 * 1024 * 1024));
+    await once(requests[0]!.socket, 'close');
     still.client.resume();
     expect((await failed)[0]).toMatchObject({ code: 'ECONNRESET' });
   });

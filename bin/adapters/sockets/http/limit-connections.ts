@@ -5,11 +5,11 @@ export interface ConnectionLimits {
   readonly total: number;
   readonly perAddress: number;
   /** Idle timeout: a client that reads nothing for this long is disconnected. */
-  readonly patienceMillis: number;
+  readonly timeoutMillis: number;
 }
 
 /** The TFTP limits, with more per address because browsers and scrapers open several connections. */
-const defaultLimits: ConnectionLimits = { total: 2048, perAddress: 16, patienceMillis: 30_000 };
+const defaultLimits: ConnectionLimits = { total: 2048, perAddress: 16, timeoutMillis: 30_000 };
 
 /**
  * Limits a server's connections so that idle clients cannot lock others out: above a limit, the longest-idle connection
@@ -24,7 +24,7 @@ export function limitConnections(server: Server, caps = defaultLimits): (moving:
     for (const some of [all, own]) if (some?.delete(socket)) some.add(socket);
   };
   // The timeout counts bytes that the kernel has sent as activity, so a slow client keeps its connection.
-  server.setTimeout(caps.patienceMillis, resetConnection);
+  server.setTimeout(caps.timeoutMillis, resetConnection);
   server.on('connection', (socket: Socket) => {
     const address = socket.remoteAddress ?? '';
     const own = byAddress.get(address) ?? new Set();

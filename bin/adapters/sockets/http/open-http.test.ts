@@ -13,7 +13,7 @@ import type { HttpDownloadCall } from '../../../../core/ports.ts';
 import { millis } from '../../../../core/values/millis.ts';
 import { createKubeCredentials } from '../../../../test/fakes/kube-credentials.ts';
 import { createHttpClient, type HttpClientOptions } from './open-http.ts';
-import { askPinned } from './request-pinned.ts';
+import { fetchPinned } from './request-pinned.ts';
 
 const { signal } = new AbortController();
 
@@ -106,8 +106,8 @@ describe('the HTTP client', () => {
     const program = `
       const call = [{ method: 'GET', url: '${url}' }, new AbortController().signal];
       const { openHttp } = await import('${new URL('open-http.ts', import.meta.url).href}');
-      const { askPinned } = await import('${new URL('request-pinned.ts', import.meta.url).href}');
-      console.log(\`\${(await openHttp(...call)).status} \${(await askPinned(...call)).status}\`);`;
+      const { fetchPinned } = await import('${new URL('request-pinned.ts', import.meta.url).href}');
+      console.log(\`\${(await openHttp(...call)).status} \${(await fetchPinned(...call)).status}\`);`;
     const env = { SSL_CERT_FILE: join(folder, 'ca.pem') };
     const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { env });
     expect(stdout).toBe('200 200\n');
@@ -118,5 +118,5 @@ it('explains a failed handshake with a BMC that supports only TLS 1.0', async ()
   const { server } = await createKubeCredentials();
   const old = { minVersion: 'TLSv1', maxVersion: 'TLSv1', ciphers: 'DEFAULT@SECLEVEL=0' } as const;
   const url = await listen(createTlsServer({ cert: server.crt, key: server.key, ...old }), 'https');
-  await expect(askPinned({ method: 'GET', url, certificate: 'AB' }, signal)).rejects.toThrow('bmc.through: ipmi');
+  await expect(fetchPinned({ method: 'GET', url, certificate: 'AB' }, signal)).rejects.toThrow('bmc.through: ipmi');
 });

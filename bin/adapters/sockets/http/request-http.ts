@@ -12,7 +12,7 @@ const requestTimeout = seconds(5);
 const maxBodyBytes = 1_000_000;
 
 /** Sends one request with a short timeout, following redirects. */
-export const askHttp: FetchHttp = async ({ method, url, headers = {}, anyCertificate = false }, signal) => {
+export const fetchHttp: FetchHttp = async ({ method, url, headers = {}, anyCertificate = false }, signal) => {
   const timeout = scaleTimeout(requestTimeout);
   const timeoutSignal = AbortSignal.timeout(timeout);
   try {

@@ -6,9 +6,9 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { maintenanceIdentity } from '../../../../simulator/sim-pki.ts';
 import { nodeClock } from '../../host/node-clock.ts';
-import { askPinned } from './request-pinned.ts';
+import { fetchPinned } from './request-pinned.ts';
 
-it('askPinned sends no request until the server presents the pinned certificate', async () => {
+it('fetchPinned sends no request until the server presents the pinned certificate', async () => {
   const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
   const heard: string[] = [];
   const server = createServer(identity, (request, response) => {
@@ -29,10 +29,10 @@ it('askPinned sends no request until the server presents the pinned certificate'
   try {
     for (const wrong of [undefined, certificate.replace(/^../, (pair) => (pair === '00' ? '01' : '00'))]) {
       const refusal = { code: 'platform/certificate-unknown', message: expect.stringContaining(certificate) as string };
-      await expect(askPinned({ ...call, certificate: wrong }, signal)).rejects.toMatchObject(refusal);
+      await expect(fetchPinned({ ...call, certificate: wrong }, signal)).rejects.toMatchObject(refusal);
     }
     expect(heard).toEqual([]);
-    expect(await askPinned({ ...call, certificate }, signal)).toMatchObject({ status: 201, text: '{}' });
+    expect(await fetchPinned({ ...call, certificate }, signal)).toMatchObject({ status: 201, text: '{}' });
     expect(heard).toEqual(['Basic secret on']);
   } finally {
     server.closeAllConnections();

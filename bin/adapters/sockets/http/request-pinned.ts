@@ -12,7 +12,7 @@ import { trustedCas } from './trusted-cas.ts';
 const requestTimeout = seconds(30);
 
 /** Sends an HTTPS request, but only after connecting and verifying the server's certificate. */
-export const askPinned: FetchPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
+export const fetchPinned: FetchPinned = async ({ method, url, headers = {}, body, certificate }, signal) => {
   const combinedSignal = AbortSignal.any([AbortSignal.timeout(scaleTimeout(requestTimeout)), signal]);
   const requestFailed = (cause: unknown) => httpRequestFailed({ url, why: reasonOf(cause) }, { cause });
   const socket = await connectTo(new URL(url), certificate === undefined, combinedSignal).catch((cause: unknown) => {

@@ -46,22 +46,22 @@ describe.each([true, false])('a socket that receives a burst (inBursts: %s)', (i
   });
 
   it('does not overwrite received bytes when more arrive', async () => {
-    const kept: Uint8Array[] = [];
+    const received: Uint8Array[] = [];
     const all = Promise.withResolvers<undefined>();
     const server = await openUdp({
       address: '127.0.0.1',
       port: 0,
       inBursts,
       onMessage: (bytes) => {
-        kept.push(bytes);
-        if (kept.length === 100) all.resolve(undefined);
+        received.push(bytes);
+        if (received.length === 100) all.resolve(undefined);
       },
     });
     open.push(server);
     const { socket } = await client();
     for (let index = 0; index < 100; index += 1) socket.send(Buffer.alloc(20, index), server.local.port, '127.0.0.1');
     await all.promise;
-    expect(kept.map((bytes) => [bytes[0], bytes[19]])).toEqual(kept.map((_, index) => [index, index]));
+    expect(received.map((bytes) => [bytes[0], bytes[19]])).toEqual(received.map((_, index) => [index, index]));
   });
 
   it('flushes pending sends on close and receives nothing afterwards', async () => {

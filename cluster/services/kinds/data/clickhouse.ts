@@ -19,8 +19,8 @@ export const clickhouse = defineService({
     cpu: cpuRule('1'),
     memory: amount('4Gi', '2Gi'),
   },
-  objects: (order) => {
-    const { name, namespace, values, facts } = order;
+  objects: (instance) => {
+    const { name, namespace, values, facts } = instance;
     const replicas = unquoted(values.replicas);
     const server: KubeObject = {
       apiVersion: 'clickhouse.altinity.com/v1',
@@ -34,12 +34,12 @@ export const clickhouse = defineService({
             'app/password': { valueFrom: { secretKeyRef: { name: passwordOf(name), key: 'password' } } },
             'app/networks/ip': '::/0',
           },
-          zookeeper: { nodes: keeperNodes(order) },
+          zookeeper: { nodes: keeperNodes(instance) },
         },
         ...podsOf(name, 'clickhouse', images.server, values),
       },
     };
-    return [server, keeperOf(order)];
+    return [server, keeperOf(instance)];
   },
   ready: [
     { apiVersion: 'clickhouse.altinity.com/v1', kind: 'ClickHouseInstallation' },
@@ -75,7 +75,7 @@ function keeperNodes({ name, namespace, facts }: ServiceInstance<'keepers'>) {
 }
 
 /** The pod and volume templates, shared by servers and keepers. */
-function podsOf(name: string, container: string, image: string, wish: Record<'cpu' | 'memory' | 'size', string>) {
+function podsOf(name: string, container: string, image: string, resources: Record<'cpu' | 'memory' | 'size', string>) {
   const labels = { 'app.kubernetes.io/instance': name };
   return {
     defaults: { templates: { podTemplate: 'main', dataVolumeClaimTemplate: 'data' } },
@@ -88,12 +88,12 @@ function podsOf(name: string, container: string, image: string, wish: Record<'cp
             affinity: onePodPerNode(labels),
             // Both images write as this group.
             securityContext: { fsGroup: 101 },
-            containers: [{ name: container, image, resources: podResources(wish) }],
+            containers: [{ name: container, image, resources: podResources(resources) }],
           },
         },
       ],
       // Replicated storage, because ClickHouse replicates only the tables that opt in.
-      volumeClaimTemplates: [{ name: 'data', reclaimPolicy: 'Retain', spec: claimOf(wish.size, 'replicated') }],
+      volumeClaimTemplates: [{ name: 'data', reclaimPolicy: 'Retain', spec: claimOf(resources.size, 'replicated') }],
     },
   };
 }

@@ -27,8 +27,8 @@ const kubeletPatches = ['crashLoopBackOff', 'imagePullCredentialsVerificationPol
 }));
 
 /** A cluster whose control plane runs as pods in the host cluster, with its own address. */
-export function controlPlaneObjects(wish: ControlPlane): readonly KubeObject[] {
-  const { name, namespace, values, dataStore } = wish;
+export function controlPlaneObjects(options: ControlPlane): readonly KubeObject[] {
+  const { name, namespace, values, dataStore } = options;
   const { podSubnet: pods, serviceSubnet: services } = values;
   const metadata = { name, namespace };
   return [

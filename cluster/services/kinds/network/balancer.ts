@@ -53,5 +53,5 @@ export const balancer = defineService({
     });
   },
   images: haproxy.images,
-  access: (order) => `${describeExternalAddress(order)}, port ${order.values.port}`,
+  access: (instance) => `${describeExternalAddress(instance)}, port ${instance.values.port}`,
 });

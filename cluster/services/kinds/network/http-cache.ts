@@ -46,7 +46,7 @@ export const httpCache = defineService({
     });
   },
   images: [image],
-  access: (order) => `${describeExternalAddress(order)}, port ${order.values.port}`,
+  access: (instance) => `${describeExternalAddress(instance)}, port ${instance.values.port}`,
 });
 
 /** The nginx config. The cache limit leaves headroom on the volume for new files that are not counted yet. */
