@@ -52,7 +52,7 @@ async function* leavesOf(
   }
 }
 
-async function readPage(bolt: BoltFile, number, budget: { pages: number }): Promise<BoltPage> {
+async function readPage(bolt: BoltFile, number: number, budget: { pages: number }): Promise<BoltPage> {
   const { file, pageBytes, pageCount, damaged } = bolt;
   const at = number * pageBytes;
   if (number >= pageCount) throw damaged(pageCount * pageBytes, `the file ends before page ${number}`);

@@ -61,7 +61,7 @@ function encodeMessage(spec: unknown, table: Readonly<Record<string, string>>): 
   return writer.finish();
 }
 
-function encodeField(writer: BinaryWriter, number, kind: string, value: unknown): void {
+function encodeField(writer: BinaryWriter, number: number, kind: string, value: unknown): void {
   const varint = () => writer.uint32(number << 3);
   const bytes = (content: Uint8Array) => writer.uint32((number << 3) | 2).bytes(content);
   switch (kind) {
