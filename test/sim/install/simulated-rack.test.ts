@@ -207,7 +207,7 @@ describe('a simulated rack', () => {
 
   it('refuses to start on the addresses of another rack', async () => {
     await start({ net: 79 });
-    await expect(startLab({ net: 79 })).rejects.toThrow('stands on');
+    await expect(startLab({ net: 79 })).rejects.toThrow('already running');
   });
 
   it('sees no requests from a dead machine, and serves nothing to a held one', async () => {
