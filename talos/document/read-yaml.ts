@@ -30,7 +30,11 @@ export function readYaml(text: string, schema: 'failsafe' | 'core'): YamlStream 
     const documents = [...new Composer({ schema, uniqueKeys: false }).compose(tokensOf(text, lines))];
     const [error] = documents.flatMap(({ errors }) => errors);
     if (error !== undefined) {
-      const message = `is not valid YAML: ${causes[error.code] ?? 'unexpected text'}`;
+      const lastLines = text.split('\n', positionOf(error.pos[0]).line).slice(-2).join('\n');
+      const cause = /[:-]\u00a0|^ *\u00a0/m.test(lastLines)
+        ? 'a no-break space (U+00A0) stands where YAML needs a space'
+        : causes[error.code];
+      const message = `is not valid YAML: ${cause ?? 'unexpected text'}`;
       return { documents: [], recovered: documents[0], problem: { ...positionOf(error.pos[0]), message }, positionOf };
     }
     expandAliases(documents);
