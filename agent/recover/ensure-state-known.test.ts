@@ -44,3 +44,9 @@ it('names every query without a result', () => {
   const facts = { ...healthyCluster, storage: timedOut, unknown: ['the etcd log of cp-1 timed out'] };
   expect(() => ensureStateKnown(facts)).toThrow('LINSTOR timed out; the etcd log of cp-1 timed out');
 });
+
+it('does not claim that nothing was changed when a part is still unknown after a repair', () => {
+  expect(() => ensureStateKnown({ ...healthyCluster, storage: timedOut }, 'etcd is defragmented')).toThrow(
+    expect.objectContaining({ exitCode: 6, state: 'This repair has finished: etcd is defragmented.' }),
+  );
+});

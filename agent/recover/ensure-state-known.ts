@@ -5,14 +5,20 @@ import { manualRecovery } from './cases/manual-recovery.ts';
 import type { RecoveryFacts } from './recovery-case.ts';
 import { findUnprovenKinds } from './recovery-cases.ts';
 
-const stateUnknown = defineFault<{ unknown: string; kind: string | undefined }>('agent/state-unknown', {
-  kind: 'environment',
-  exitCode: 6,
-  title: ({ unknown }) => `Cannot tell whether anything needs recovery: ${unknown}`,
-  state: () => 'Nothing was changed: a timeout does not prove a failure.',
-  remedy: ({ kind }) =>
-    `Run the same command again with a longer --timeout.${kind === undefined ? '' : ` If you have verified the failure yourself, add --case ${kind}.`}`,
-});
+const stateUnknown = defineFault<{ unknown: string; kind: string | undefined; repair: string | undefined }>(
+  'agent/state-unknown',
+  {
+    kind: 'environment',
+    exitCode: 6,
+    title: ({ unknown }) => `Cannot tell whether anything needs recovery: ${unknown}`,
+    state: ({ repair }) =>
+      repair === undefined
+        ? 'Nothing was changed: a timeout does not prove a failure.'
+        : `This repair has finished: ${repair}.`,
+    remedy: ({ kind }) =>
+      `Run the same command again with a longer --timeout.${kind === undefined ? '' : ` If you have verified the failure yourself, add --case ${kind}.`}`,
+  },
+);
 
 /** Whether the machine is expected to be down: it was removed, taken out of service or never installed. */
 export const isKnownAbsent = (facts: RecoveryFacts, { name }: MachineFacts): boolean =>
@@ -40,9 +46,9 @@ export function describeUnknown(facts: RecoveryFacts): string | undefined {
 }
 
 /** Prevents "nothing to recover" while a query has no result. Fault `agent/state-unknown`. */
-export function ensureStateKnown(facts: RecoveryFacts): void {
+export function ensureStateKnown(facts: RecoveryFacts, repair?: string): void {
   const unknown = describeUnknown(facts);
-  if (unknown !== undefined) throw stateUnknown({ unknown, kind: findUnprovenKinds(facts)[0] });
+  if (unknown !== undefined) throw stateUnknown({ unknown, kind: findUnprovenKinds(facts)[0], repair });
 }
 
 /** Prevents "nothing to recover" while a machine that should be up is unreachable. Fault `agent/recovered-by-hand`. */

@@ -104,6 +104,9 @@ async function repairMostSevere(rack: OpenRack, options: RecoverOptions, facts: 
   for (const other of others)
     emit({ type: 'plan.doubted', reason: `Also detected (--case ${other.row.kind}): ${other.finding.says}.` });
   const outcome = await row.recover(rack, finding, options, facts);
+  // Exit code 0 needs every part known, so the cluster is read again if something timed out before the repair.
+  if (outcome.kind === 'done' && others.length === 0 && unknown !== undefined)
+    ensureStateKnown(await readRecoveryFacts(rack), outcome.what);
   if (outcome.kind !== 'done' || outcome.next !== undefined || others.length === 0) return outcome;
   return { ...outcome, what: `${outcome.what}; there may be more to recover`, next: resumeCommand };
 }
