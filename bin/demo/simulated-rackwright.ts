@@ -65,6 +65,7 @@ const world: World = {
         await withLogFaults(path, 'written', () => appendFile('/dev/full', text));
       await nodeWorld.files.appendDurably(path, text);
       if (!isJournal || known?.has(kindOf(text)) === true) return;
+      known?.add(kindOf(text));
       records += 1;
       if (records === Number(values['kill-after'])) process.kill(process.pid, 'SIGKILL');
     },
