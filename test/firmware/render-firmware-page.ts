@@ -72,7 +72,7 @@ Packet captures: \`pxe/testdata/captures\`.
 - **Secure Boot** rejects a UKI that is not signed with an enrolled key with \`Access Denied\`; \`rackwright boot trace\` reports this.
   The signed UKI in the table uses Debian's public test key.
 - **U-Boot** ignores ProxyDHCP offers and takes its boot file from the server that assigned its address. That server must be
-  Rackwright, or be configured with the output of \`rackwright dhcp print\`.
+  Rackwright, or be configured with the output of \`rackwright dhcp print --for dnsmasq\` (or another server).
 - **iPXE** prefers a file name that came with its address, even a stale one. Rackwright therefore gives its offers to iPXE a higher
   priority (option 175, sub-option 1), which overrides it.
 - **undionly.kpxe**: the iPXE ROM is the only BIOS network ROM available for testing. For this row the test strips iPXE's options from
