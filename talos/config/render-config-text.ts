@@ -1,11 +1,9 @@
 import { Document, visit } from 'yaml';
+import { escapeForTalos, needsEscape } from '../document/escape-for-talos.ts';
 import type { PlainDocument } from '../document-builder/config-document.ts';
 
 /** Strings that Talos parses as a number or a merge key, but that a YAML 1.1 writer leaves unquoted. */
 const misreadByTalos = /^([-+]?0[ob][-+0-9_]*|[-+.0-9][0-9a-fox.+-]*_[0-9a-fox_.+-]*|<<)$/i;
-
-/** Characters that Talos rejects or treats as line breaks unless escaped, but that the YAML writer does not escape. */
-const needsEscape = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** Multi-line strings whose leading whitespace, or whitespace-only lines, Talos would read as indentation. */
 const ambiguousBlock = /^\s[^]*\n|^\n|\n[ \t]+(\n|$)/;
@@ -24,6 +22,5 @@ function renderDocument(values: PlainDocument): string {
       if (risky.some((form) => value.search(form) >= 0)) node.type = 'QUOTE_DOUBLE';
     },
   });
-  const text = document.toString({ lineWidth: 0 });
-  return text.replace(needsEscape, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return escapeForTalos(document.toString({ lineWidth: 0 }));
 }

@@ -1,6 +1,7 @@
-import { type Document, isMap, Scalar, type YAMLMap } from 'yaml';
+import { type Document, isMap, Scalar, visit, type YAMLMap } from 'yaml';
 import { type ConfigDocument, identityOf, mainKeys, nodeAt, pairOf, titleOf } from '../document/config-document.ts';
 import { documentShape } from '../document/config-fields.ts';
+import { escapeForTalos, needsEscape } from '../document/escape-for-talos.ts';
 import type { MappingShape, Shape } from '../document/field-shape.ts';
 import { isContractAtLeast, type TalosContract } from '../document/talos-contract.ts';
 import { deletePath } from './delete-path.ts';
@@ -115,5 +116,13 @@ function plainNull(): Scalar {
 function render(root: YAMLMap, source: Document): string {
   // A view of the source with other contents: the source may be shared, and cloning it is slow.
   const document = Object.assign(Object.create(source) as Document, { contents: root, directives: undefined });
-  return document.toString({ lineWidth: 0, directives: false });
+  const write = () => document.toString({ lineWidth: 0, directives: false });
+  const text = write();
+  if (text.search(needsEscape) < 0) return text;
+  visit(root, {
+    Scalar(_, node) {
+      if (String(node.value).search(needsEscape) >= 0) node.type = 'QUOTE_DOUBLE';
+    },
+  });
+  return escapeForTalos(write());
 }
