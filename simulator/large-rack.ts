@@ -83,7 +83,7 @@ export function largeRack({ machines, speed, bootServer, httpPort, ...paths }: L
         trustedBecause: 'loopback traffic never leaves this computer',
       },
       boot: { uki: { amd64: paths.ukiPath }, ports: { dhcp, proxyDhcp, tftp, http: httpPort } },
-      cluster: { cni: 'none' },
+      cluster: { cni: 'none', podSubnet: '10.128.0.0/12' },
       machines: indexes.map((index) => ({
         name: nameOf(index),
         role: index < controlPlanes ? 'controlplane' : 'worker',

@@ -12,6 +12,7 @@ export interface ClusterSubnets {
 }
 
 export const defaultNodeMask = 24;
+const defaultPodSubnet = '10.244.0.0/16';
 
 interface SubnetProblem {
   readonly key: 'podSubnet' | 'serviceSubnet';
@@ -21,7 +22,7 @@ interface SubnetProblem {
 /** Finds pod and service subnets that Talos or Kubernetes refuses, or that cannot serve the rack's machines. */
 export function clusterSubnetProblems(spec: RackSpec, subnets: ClusterSubnets): SubnetProblem[] {
   const isStrict = minorOf(spec.talos.version) >= 14;
-  const sizes = { podSubnet: podSizes(spec, subnets.nodeMask), serviceSubnet: serviceSizes(spec, isStrict) };
+  const sizes = { podSubnet: podSizes(spec, subnets), serviceSubnet: serviceSizes(spec, isStrict) };
   return (['podSubnet', 'serviceSubnet'] as const).flatMap((key) => {
     const range = parseIpv4Subnet(subnets[key]);
     if (range === undefined) return [];
@@ -48,8 +49,10 @@ export function clusterSubnetProblems(spec: RackSpec, subnets: ClusterSubnets): 
 const minorOf = (version: string): number => Number(version.split('.')[1]);
 
 /** The controller manager splits the subnet into at most 2^16 node ranges. Talos requires 4 host bits. */
-function podSizes({ machines, classes = {} }: RackSpec, nodeMask: number | undefined) {
-  if (nodeMask === undefined) return { shortest: 1, longest: 28, why: '' };
+function podSizes({ machines, classes = {}, cluster, platform }: RackSpec, { podSubnet, nodeMask }: ClusterSubnets) {
+  // A CNI of the operator's own may assign addresses by itself, so the default subnet does not limit such a rack.
+  const isUnused = podSubnet === defaultPodSubnet && cluster.cni === 'none' && platform === undefined;
+  if (nodeMask === undefined || isUnused) return { shortest: 1, longest: 28, why: '' };
   const listed = machines.filter(({ isChosen }) => isChosen !== true).length;
   const count = Object.values(classes).reduce((sum, one) => sum + (one.count ?? 0), listed);
   const longest = Math.min(28, nodeMask - Math.ceil(Math.log2(Math.max(count, 1))));
