@@ -9,7 +9,7 @@ const durationsPath = 'test/durations.json';
 const unrecordedSeconds = 120;
 
 interface Durations {
-  /** Seconds of a Go build on a new machine, by the module that starts it. */
+  /** Estimated seconds of a Go build on a new machine, by the module that starts it. */
   readonly builds: Readonly<Record<string, number>>;
   /** Seconds of each test file in a run of `--all`, with its programs already built. */
   readonly files: Readonly<Record<string, number>>;
