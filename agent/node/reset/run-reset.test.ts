@@ -53,6 +53,15 @@ describe('reset', () => {
     expect(rack.events.at(-1)).toMatchObject({ reason: expect.stringContaining('cp-3 is still cordoned') as string });
   });
 
+  it('does not take a slow etcd for permission to cordon the only control plane', async () => {
+    const rack = await InMemoryRack.start({ controlPlanes: 1 });
+    const etcdCluster = async () => ({ members: [], problems: ['cp-1 timed out'], doubts: [] }) as never;
+    const slow: InMemoryCommand = (open, _entry, options) =>
+      resetNode({ ...open, cluster: { ...open.cluster, etcdCluster } }, options);
+    expect([await rack.run(slow, 'cp-1'), cordoned(rack)]).toEqual(['installer/etcd-silent', []]);
+    expect(rack.events.map(({ type }) => type)).not.toContain('plan.approved');
+  });
+
   it('refuses the only control plane before the approval and the cordon', async () => {
     const rack = await InMemoryRack.start({ controlPlanes: 1 });
     expect([await rack.run(reset, 'cp-1'), cordoned(rack)]).toEqual(['installer/quorum-in-danger', []]);

@@ -108,8 +108,12 @@ export async function proposeReset(
     async ensureReady() {
       const past = earlier === 'void' ? { uncertain: false, confirmed: false } : journal.pastOf(id);
       // Report anything that blocks the etcd removal or the wipe before running the steps that lead up to them.
+      // The only control plane is almost certainly the last etcd member, so an etcd that does not respond stops it too.
+      const isSole =
+        entry.role === 'controlplane' && rackFile.spec.machines.every((one) => one === entry || one.role === 'worker');
+      const onFailure = isSole && !isUnfinished ? undefined : ignoreEnvironmentFault;
       for (const step of plan.filter((one) => one.id === id || one.id === leaveEtcdStepId(name)))
-        await step.check(step.id === id ? past : journal.pastOf(step.id), stop).catch(ignoreEnvironmentFault);
+        await step.check(step.id === id ? past : journal.pastOf(step.id), stop).catch(onFailure);
       if (isKubeReachable && isRunning) await warnOfEvictions(rack, [entry]).catch(ignoreEnvironmentFault);
       return undefined;
     },
