@@ -1,5 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { OpenRack } from '../../rack/run/open-rack.ts';
+import { talosUnreachable } from '../../talos/index.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { isNoResponse } from '../status/cluster-facts.ts';
 import { evaluateStatus, isProblem } from '../status/evaluate-status.ts';
@@ -8,14 +11,49 @@ import { readClusterFacts } from '../status/read-cluster-facts.ts';
 import { healthyCluster } from '../status/testing/healthy-cluster.ts';
 import { type SlowCluster, slowCluster } from '../status/testing/slow-cluster.ts';
 import { ensureStateKnown } from './ensure-state-known.ts';
+import { inspectPowerStates } from './inspect/inspect-power-states.ts';
+import { inspectVip } from './inspect/inspect-vip.ts';
 import { findCases } from './recovery-cases.ts';
 
 const next = nextCommands({ rackFile: 'lab.yaml', kubeconfig: 'k', talosconfig: 't' });
 const never = 3_600_000;
 
+/** Adds the VIP, which cp-1 holds, and BMCs. These requests have their clients' timeout of 10 s and no second attempt. */
+function slowRack({ delayOf, dead = [] }: SlowCluster, { spec }: ReturnType<typeof slowCluster>, clock: VirtualClock) {
+  const vip = '10.0.0.10';
+  const respond = async (request: string, value: unknown) => {
+    if (delayOf(request) > 10_000) throw talosUnreachable({ at: '', call: request, reason: '' }, { isTimeout: true });
+    return value;
+  };
+  const addressesOf = (name: string) => (name === 'cp-1' ? [{ spec: { address: `${vip}/32` } }] : []);
+  const machines = spec.machines.map((entry) => ({ ...entry, mac: entry.name }));
+  return {
+    options: { rackFile: { spec: { machines, network: { vip } } } },
+    cluster: {
+      talos: ({ name }: MachineSpec) => respond(`${name} addresses`, addressesOf(name)),
+      kube: () => respond('kubernetes readyz', true),
+      kubeAt: ({ name }: MachineSpec) => respond(`${name} readyz`, !dead.includes(name)),
+    },
+    power: async ({ name }: MachineSpec) => ({ status: () => respond(`${name} bmc`, 'on') }),
+    memory: { installOf: (name: string) => ({ macs: [name] }), removedMachines: () => [] },
+    journal: { entries: [] },
+    ports: { clock },
+  } as unknown as OpenRack;
+}
+
 async function diagnose(state: SlowCluster) {
   const clock = new VirtualClock();
-  const facts = { ...healthyCluster, ...(await readClusterFacts(slowCluster(state, clock), clock)) };
+  const sources = slowCluster(state, clock);
+  const read = await readClusterFacts(sources, clock);
+  const rack = slowRack(state, sources, clock);
+  const responding = sources.spec.machines.filter(
+    ({ role }, at) => role === 'controlplane' && !isNoResponse(read.machines[at]!.talos),
+  );
+  const facts = {
+    ...{ ...healthyCluster, ...read },
+    vip: await inspectVip(rack, responding),
+    switches: await inspectPowerStates(rack, read.machines),
+  };
   const cases = findCases(facts).map(({ row, finding }) => `${row.kind} ${finding.machine ?? ''}`.trim());
   return { facts, cases, lines: evaluateStatus(facts, next) };
 }
@@ -54,18 +92,13 @@ describe.each<[string, Omit<SlowCluster, 'delayOf'>, readonly string[]]>([
         expect(trueCases).toEqual(expect.arrayContaining(cases.filter((one) => one !== 'rack-silent')));
         expect(lines.map((line) => line.next).join()).not.toMatch(/reset|--case/);
 
-        const controlPlanes = facts.machines.slice(0, 3);
-        const isOutage =
-          isNoResponse(facts.kubernetes) &&
-          (controlPlanes.every(({ talos }) => isNoResponse(talos)) ||
-            controlPlanes.some(({ etcd }) => etcd !== undefined && !isNoResponse(etcd) && !etcd.hasLeader));
-        if (!isOutage) expect(lines.filter(({ severity }) => severity === 'critical')).toEqual([]);
+        expect(lines.filter(({ severity }) => severity === 'critical')).toEqual([]);
 
         if (trueCases.length === 0) return;
         expect(lines.some(isProblem)).toBe(true);
         if (cases.length === 0) expect(() => ensureStateKnown(facts)).toThrow('Cannot tell');
       }),
-      { numRuns: 200 },
+      { numRuns: 500 },
     ));
 });
 

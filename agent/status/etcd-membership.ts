@@ -1,4 +1,4 @@
-import { type ClusterFacts, type EtcdMemberView, type MachineFacts, responseOf } from './cluster-facts.ts';
+import { type ClusterFacts, type EtcdMemberView, isTimeout, type MachineFacts, responseOf } from './cluster-facts.ts';
 
 /** The state of the etcd cluster, combined from each member's own view. */
 export interface EtcdMembership {
@@ -12,6 +12,8 @@ export interface EtcdMembership {
   readonly voting: number;
   /** Some reachable member has a leader, which a quorum must have elected. */
   readonly hasLeader: boolean;
+  /** No member has a leader, and those that timed out are too few to form a quorum among themselves. */
+  readonly isQuorumRuledOut: boolean;
 }
 
 export interface EtcdMemberState {
@@ -47,11 +49,15 @@ export function etcdMembership({ machines }: Pick<ClusterFacts, 'machines'>): Et
   });
   const all = members ?? controlPlaneMembers;
   const voters = all.filter(({ isLearner }) => !isLearner);
+  const majority = Math.floor(voters.length / 2) + 1;
+  const hasLeader = views.some((one) => one.hasLeader);
+  const mayVote = ({ machine }: EtcdMemberState) => isTimeout(machine?.etcd);
   return {
     members: all,
     isListed: members !== undefined,
-    majority: Math.floor(voters.length / 2) + 1,
+    majority,
     voting: voters.filter(({ voice }) => voice?.hasLeader === true).length,
-    hasLeader: views.some((one) => one.hasLeader),
+    hasLeader,
+    isQuorumRuledOut: !hasLeader && voters.filter(mayVote).length < majority,
   };
 }

@@ -30,12 +30,11 @@ export const etcdRules: readonly StatusRule[] = [
       )
         return [];
       const isTimedOut = controlPlanes.some(({ etcd }) => isTimeout(etcd));
-      const isMerelySlow = isTimedOut && controlPlanes.some(({ talos }) => !isNoResponse(talos));
       // The API server needs quorum to read the nodes.
       const isApiUp = !isNoResponse(kubernetes);
       return [
         {
-          severity: isApiUp || isMerelySlow ? 'warning' : 'critical',
+          severity: isApiUp || !etcdMembership({ machines }).isQuorumRuledOut ? 'warning' : 'critical',
           machines: controlPlanes.map(({ name }) => name),
           isUnknown: true,
           says: `No etcd member ${isTimedOut ? 'responded in time' : 'is reachable'} (${namesOf(controlPlanes)})${isApiUp ? ', but Kubernetes responds' : ': quorum is unknown'}.`,
@@ -49,14 +48,15 @@ export const etcdRules: readonly StatusRule[] = [
     part: 'etcd',
     severity: 'critical',
     find(facts, next) {
-      const { members, majority, hasLeader } = etcdMembership(facts);
+      const { members, majority, hasLeader, isQuorumRuledOut } = etcdMembership(facts);
       const voters = members.filter(({ isLearner }) => !isLearner);
       const answering = voters.filter(({ voice }) => voice !== undefined);
       if (hasLeader || answering.length === 0 || answering.length >= majority) return [];
       const away = voters.filter(({ voice }) => voice === undefined);
       const machines = away.map(({ name }) => name);
-      if (!isNoResponse(facts.kubernetes) && away.some(({ machine }) => isTimeout(machine?.etcd))) {
-        const message = `etcd has no leader on ${namesOf(answering)} and timed out on ${namesOf(away)}, but Kubernetes responds: quorum is unknown.`;
+      const isApiUp = !isNoResponse(facts.kubernetes);
+      if (!isQuorumRuledOut || (isApiUp && away.some(({ machine }) => isTimeout(machine?.etcd)))) {
+        const message = `etcd has no leader on ${namesOf(answering)} and timed out on ${namesOf(away)}${isApiUp ? ', but Kubernetes responds: quorum is unknown' : ': quorum is lost unless they are only slow'}.`;
         return [{ severity: 'warning', machines, isUnknown: true, says: message, next: retryWithLongerTimeout(next) }];
       }
       const message =

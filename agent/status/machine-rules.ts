@@ -10,6 +10,7 @@ import {
   responseOf,
 } from './cluster-facts.ts';
 import { describeUnreachableRack } from './describe-unreachable-rack.ts';
+import { etcdMembership } from './etcd-membership.ts';
 import { type NextCommands, retryWithLongerTimeout } from './next-commands.ts';
 import { aboutMachine, type StatusProblem, type StatusRule } from './status-rule.ts';
 
@@ -24,7 +25,7 @@ export const machineRules: readonly StatusRule[] = [
       const isTimedOut = facts.machines.some(({ talos }) => isTimeout(talos));
       return [
         {
-          severity: isNoResponse(facts.kubernetes) ? 'critical' : 'warning',
+          severity: isNoResponse(facts.kubernetes) && etcdMembership(facts).isQuorumRuledOut ? 'critical' : 'warning',
           isUnknown: true,
           says: `${describeUnreachableRack(facts)}.`,
           next: isTimedOut ? retryWithLongerTimeout(next) : next.rackwright('doctor boot'),

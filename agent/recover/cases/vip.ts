@@ -4,11 +4,10 @@ import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
 import { findAddressHolder } from '../../../installer/preflight/probes/find-address-holder.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../../rack/run/run-outcome.ts';
-import { isKubernetesReachable } from '../../disruption/without-kubernetes.ts';
 import { memberDeps } from '../../etcd/member/member-deps.ts';
 import type { RebootPolicy } from '../../power/reboot/run-reboot.ts';
 import { runReboot } from '../../power/reboot/run-reboot.ts';
-import { isNoResponse } from '../../status/cluster-facts.ts';
+import { isNoResponse, isTimeout } from '../../status/cluster-facts.ts';
 import { inspectVip, type VipFacts } from '../inspect/inspect-vip.ts';
 import { vipCandidates } from '../inspect/vip-candidates.ts';
 import type { RecoveryCase } from '../recovery-case.ts';
@@ -28,10 +27,12 @@ const evidenceOf = ({ holders, servedDirectlyBy, timedOut = [] }: VipFacts) => [
 
 const caseOf = (kind: string, message: string, isSo: (vip: VipFacts) => boolean): RecoveryCase => ({
   kind,
-  find({ vip, kubernetes }) {
+  find({ vip, kubernetes, machines }) {
     if (vip === undefined || !isSo(vip)) return undefined;
-    // Kubernetes has just responded at the VIP, so a later timeout there shows only that it is slow.
-    const isUnproven = isSo === isLost && vip.isVipTimedOut === true && !isNoResponse(kubernetes);
+    // A timeout at the VIP shows only that it is slow, unless Kubernetes fails there too and no control plane has it.
+    const isUnread = machines.some(({ role, talos }) => role === 'controlplane' && isTimeout(talos));
+    const isUnassigned = vip.holders.length === 0 && (vip.timedOut ?? []).length === 0 && !isUnread;
+    const isUnproven = !isDoubled(vip) && vip.isVipTimedOut === true && !(isUnassigned && isNoResponse(kubernetes));
     return { says: message, evidence: evidenceOf(vip), isUnproven };
   },
   recover: (rack, _finding, policy) => moveVip(rack, policy),
@@ -57,8 +58,7 @@ async function moveVip(rack: OpenRack, policy: RebootPolicy): Promise<RunOutcome
     vip = await settledVip(rack);
   }
   if (pause.aborted) return { kind: 'interrupted' };
-  const isKnown = vip.isVipTimedOut !== true && (vip.timedOut ?? []).length === 0;
-  if (isKnown && isVipHealthy(vip) && vip.holders.length === 1 && (await isKubernetesReachable(rack)))
+  if (vip.isServed === true && vip.holders.length === 1 && (vip.timedOut ?? []).length === 0)
     return { kind: 'done', what: `${vip.holders.join()} holds the VIP, and the Kubernetes API responds there` };
   throw manualRecovery({
     says: `The VIP is still not working: ${evidenceOf(vip).join('; ')}`,

@@ -10,6 +10,8 @@ export interface VipFacts {
   readonly holders: readonly string[];
   /** The control planes that timed out, and so may hold the VIP too. */
   readonly timedOut?: readonly string[];
+  /** The Kubernetes API is ready at the VIP. */
+  readonly isServed?: boolean;
   /** The Kubernetes API timed out at the VIP, as opposed to refusing the request. */
   readonly isVipTimedOut?: boolean;
   /** If the Kubernetes API is unreachable at the VIP: the control planes that serve it at their own addresses. */
@@ -39,6 +41,7 @@ export async function inspectVip(
   return {
     holders: controlPlanes.filter((_, at) => held[at] === true).map(({ name }) => name),
     timedOut: controlPlanes.filter((_, at) => held[at] === 'timeout').map(({ name }) => name),
+    isServed: isServed === true,
     isVipTimedOut: isServed === 'timeout',
     servedDirectlyBy: isServed === true ? [] : serving.map(({ name }) => name),
   };
