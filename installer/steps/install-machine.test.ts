@@ -100,7 +100,7 @@ describe('installMachine', () => {
       kind: 'todo',
       found: maintenance,
       reason: 'in maintenance mode at 10.0.0.200',
-      memory: { bootMark: 'boot-1', disk: 'serial S1', macs: '52:54:00:00:00:01' },
+      memory: { bootMark: 'boot-1', disk: 'serial S1', macs: '52:54:00:00:00:01', version: 'v1.13.9' },
     });
   });
 

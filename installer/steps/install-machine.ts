@@ -102,7 +102,7 @@ export function installMachine(options: InstallMachine): Step {
     }
     // The firmware may boot from any interface, including the one in the rack file if Talos did not report it.
     const macs = [...new Set([...(entry.mac === undefined ? [] : [entry.mac]), ...identityMacs({ links })])];
-    const memory = encodeMachineSnapshot({ bootMark, disk: approved, macs });
+    const memory = { ...encodeMachineSnapshot({ bootMark, disk: approved, macs }), version: talosVersion };
     const waits = `in maintenance mode at ${address}`;
     if (!past.uncertain) return todo(waits, { found: observation, memory });
     unchangedSince = unchangedBefore ?? clock.monotonic();

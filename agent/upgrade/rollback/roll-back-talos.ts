@@ -23,12 +23,13 @@ const rollbackHadNoEffect = defineFault<{ name: string; runs: string }>('agent/r
     `Check the boot menu on its console. If it has another entry, select it, then run rackwright rollback ${name} again.`,
 });
 
-const noPreviousVersion = defineFault<{ name: string }>('agent/no-previous-version', {
+export const noPreviousVersion = defineFault<{ name: string }>('agent/no-previous-version', {
   kind: 'operator',
   exitCode: 3,
   title: ({ name }) => `${name} has no previous Talos version on its disk`,
   state: ({ name }) => `${name} was not rebooted.`,
-  remedy: () => 'Check the machine name. To install another version, set talos.version and run rackwright upgrade.',
+  remedy: () =>
+    'Check the machine name. To install another version, set talos.version and run rackwright upgrade. If another tool upgraded it, add --override previous-version=REASON.',
 });
 
 /** What the step's check passes to its gates and to `apply`. */

@@ -4,6 +4,7 @@ import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts
 import type { ClusterAccess } from '../../../rack/access/cluster-access.ts';
 import { etcdMinorOf } from '../talos/release/etcd-version.ts';
 import { readDowngradedConfig } from './downgrade-machine-config.ts';
+import { noPreviousVersion } from './roll-back-talos.ts';
 import { olderMinorOf, type RollbackRoute } from './rollback-route.ts';
 
 const configTooNew = defineFault<{ name: string; to: string; problems: string }>('agent/rollback-config-unreadable', {
@@ -64,6 +65,11 @@ export function rollbackGates(entry: MachineSpec, route: RollbackRoute, deps: De
     return stored > readable ? etcdTooNew({ name, to: minor, minor: stored }) : undefined;
   };
   return [
+    {
+      id: 'previous-version',
+      title: 'The machine has been upgraded since its install',
+      check: async () => (route.isNeverUpgraded === true ? stop(noPreviousVersion({ name })) : pass),
+    },
     {
       id: 'rollback-compatible',
       title: 'The previous Talos version can read the machine config and the etcd data',

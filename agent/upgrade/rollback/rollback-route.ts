@@ -27,6 +27,8 @@ export interface RollbackRoute {
   readonly to: TalosSystem | undefined;
   /** The previous system is the default again, by a fallback or a rollback. Another would select the failed one. */
   readonly isBack: boolean;
+  /** The machine still runs the version that was installed on its wiped disk, so its other slot is empty. */
+  readonly isNeverUpgraded?: boolean;
 }
 
 interface MachineState {
@@ -45,6 +47,10 @@ export function rollbackRoute(
   const from = { version: observation.version, name: systemName(systemOf(observation)) };
   const upgrade = upgradeStepId(name);
   const isUpgraded = lastStarted(journal, [upgrade, installStepId(name)]) === upgrade;
+  const isUpgradeVisible =
+    nextBootEntryDiffers(entries) || hasStartedInThisBoot(node, observation) || hasFallenBack(node, observation);
+  if (!isUpgraded && !isUpgradeVisible && journal.pastOf(installStepId(name)).memory?.['version'] === from.version)
+    return { from, to: undefined, isBack: false, isNeverUpgraded: true };
   const memory = isUpgraded ? journal.pastOf(upgrade).memory : undefined;
   const { runs, version, entry, target = from.name } = memory ?? {};
   const isInProgress = journal.pastOf(rollbackStepId(name)).uncertain;

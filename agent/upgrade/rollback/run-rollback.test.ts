@@ -38,7 +38,16 @@ describe('rollback', () => {
     });
   });
 
-  it('warns about a machine that was never upgraded, and uncordons it when Talos refuses', async () => {
+  it('refuses a machine that still runs the installed version, before the cordon', async () => {
+    const { lab } = await small('v1.13.8', 'v1.13.8');
+    await lab.rack.journal.append({ type: 'step.started', step: 'install/node-1', memory: { version: 'v1.13.8' } });
+    await lab.rack.journal.append({ type: 'step.confirmed', step: 'install/node-1' });
+    expect(await rollBack(lab, 'node-1')).toEqual({ outcome: 'agent/no-previous-version', started: [] });
+    await lab.wants('v1.13.9').upgrade(worker);
+    expect(await lab.rollback('node-1')).toBe('done');
+  });
+
+  it('warns about a machine of unknown history, and uncordons it when Talos refuses', async () => {
     const { lab } = await small('v1.13.8', 'v1.13.8');
     expect([await lab.rollback('node-1'), lab.cordoned()]).toEqual(['agent/no-previous-version', []]);
     expect(lab.warnings).toContain('no upgrade of node-1');
