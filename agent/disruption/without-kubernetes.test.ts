@@ -1,4 +1,6 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { faultFrom } from '../../core/fault.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { talosUnreachable } from '../../talos/index.ts';
 import { isKubernetesReachable } from './without-kubernetes.ts';
@@ -8,32 +10,56 @@ const fails = (isTimeout: boolean) => () =>
 const [refused, timedOut] = [fails(false), fails(true)];
 const slowEtcd = (state: string) => (_entry: unknown, use: (client: object) => Promise<unknown>) =>
   use({ etcdStatus: timedOut, services: async () => [{ id: 'etcd', state }] });
+const machines = ['cp-1', 'cp-2', 'cp-3'].map((name) => ({ name, role: 'controlplane' }));
+const inTurn =
+  (...responses: (() => Promise<unknown>)[]) =>
+  (entry: unknown) =>
+    responses[machines.indexOf(entry as never)]!();
+const leaderless = async () => ({});
+const unknown = 'agent/kubernetes-unknown';
+
+const decide = (cluster: object, flags = {}) =>
+  isKubernetesReachable({
+    cluster,
+    options: { rackFile: { spec: { machines } }, ...flags },
+  } as unknown as OpenRack).catch((thrown: unknown) => faultFrom(thrown).code);
+const hanging = { kube: timedOut, kubeAt: timedOut };
 
 it.each([
-  ['the VIP refuses the connection', { kube: refused }, false],
+  ['the VIP refuses a connection while it moves', { kube: refused, kubeAt: async () => true }, true],
   ['only the VIP times out', { kube: timedOut, kubeAt: async () => true }, true],
-  ['the API servers refuse connections', { kube: timedOut, kubeAt: refused }, false],
+  ['everything refuses connections', { kube: refused, kubeAt: refused }, false],
+  ['the API is slow and etcd has a leader', { ...hanging, talos: async () => ({ leader: 1n }) }, true],
+  ['the API hangs and etcd has no leader', { ...hanging, talos: leaderless }, false],
+  ['the API hangs and etcd is not running', { ...hanging, talos: slowEtcd('Failed') }, false],
+  ['only one member may still vote', { ...hanging, talos: inTurn(leaderless, refused, timedOut) }, false],
+  ['two members may still vote', { ...hanging, talos: inTurn(leaderless, timedOut, timedOut) }, unknown],
+  ['the API and a running etcd are both slow', { ...hanging, talos: slowEtcd('Running') }, unknown],
+  ['nothing responds at all', { ...hanging, talos: timedOut }, unknown],
   [
-    'the API is slow and etcd has a leader',
-    { kube: timedOut, kubeAt: timedOut, talos: async () => ({ leader: 1n }) },
-    true,
+    'the API servers are not ready although etcd has a leader',
+    { kube: async () => false, kubeAt: async () => false, talos: async () => ({ leader: 1n }) },
+    unknown,
   ],
-  ['the API hangs and etcd has no leader', { kube: timedOut, kubeAt: timedOut, talos: async () => ({}) }, false],
-  ['the API and a running etcd are both slow', { kube: timedOut, kubeAt: timedOut, talos: slowEtcd('Running') }, true],
-  ['the API hangs and etcd is not running', { kube: timedOut, kubeAt: timedOut, talos: slowEtcd('Failed') }, false],
-  ['the control plane does not respond at all', { kube: timedOut, kubeAt: timedOut, talos: timedOut }, false],
 ])('decides whether to drain when %s', async (_when, cluster, expected) => {
-  const options = { rackFile: { spec: { machines: [{ role: 'controlplane' }] } }, emit: () => undefined };
-  expect(await isKubernetesReachable({ cluster, options } as unknown as OpenRack)).toBe(expected);
+  expect(await decide(cluster)).toBe(expected);
 });
 
-it('warns if only timeouts suggest an outage', async () => {
-  const reasons: string[] = [];
-  const options = {
-    rackFile: { spec: { machines: [{ name: 'cp-1', role: 'controlplane' }] } },
-    emit: ({ reason }: { reason: string }) => reasons.push(reason),
-  };
-  const cluster = { kube: timedOut, kubeAt: timedOut, talos: timedOut };
-  expect(await isKubernetesReachable({ cluster, options } as unknown as OpenRack)).toBe(false);
-  expect(reasons).toEqual([expect.stringMatching(/cp-1 timed out.*--timeout/)]);
+it('takes the word of the operator for an outage, unless the API responds', async () => {
+  expect(await decide(hanging, { withoutKubernetes: true })).toBe(false);
+  expect(await decide({ kube: async () => true }, { withoutKubernetes: true })).toBe(true);
 });
+
+it('never skips the drain of a healthy cluster, whichever responses are late', () =>
+  fc.assert(
+    fc.asyncProperty(fc.infiniteStream(fc.boolean()), async (lateness) => {
+      const respond = (value: unknown) => () => (lateness.next().value === true ? timedOut() : Promise.resolve(value));
+      const talos = { etcdStatus: respond({ leader: 1n }), services: respond([{ id: 'etcd', state: 'Running' }]) };
+      const cluster = {
+        ...{ kube: respond(true), kubeAt: respond(true) },
+        talos: (_entry: unknown, use: (client: object) => unknown) => use(talos),
+      };
+      expect([true, unknown]).toContain(await decide(cluster));
+    }),
+    { numRuns: 500 },
+  ));

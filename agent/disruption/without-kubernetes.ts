@@ -1,35 +1,63 @@
-import { faultFrom } from '../../core/fault.ts';
+import { defineFault, faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 
+const kubernetesUnknown = defineFault<{ names: string }>('agent/kubernetes-unknown', {
+  kind: 'environment',
+  exitCode: 6,
+  title: ({ names }) => `Cannot tell whether Kubernetes is down: its API gave no definite answer on ${names}`,
+  state: () => 'The operation stopped here, because it would skip the drain if Kubernetes were down.',
+  remedy: () =>
+    'Run the same command again with a longer --timeout. If you have verified that Kubernetes is down, add --without-kubernetes.',
+});
+
+type ApiState = 'ready' | 'not-ready' | 'refused' | 'timeout';
+type EtcdState = 'voting' | 'not-voting' | 'timeout';
+
 /**
  * Whether an operation must go through the Kubernetes API. Machines can be removed without it, which matters most during
- * an outage, but that skips the drain. A timeout therefore counts as an outage only if no control plane can be serving.
+ * an outage, but that skips the drain. An outage therefore needs evidence: every API server refuses connections, etcd
+ * cannot have quorum, or the operator says so. Fault `agent/kubernetes-unknown`.
  */
 export async function isKubernetesReachable({ cluster, options }: OpenRack): Promise<boolean> {
   const signal = options.stop;
-  const atVip = await cluster.kube((client) => client.readyz(signal)).catch(faultFrom);
-  if (typeof atVip === 'boolean' || !atVip.isTimeout) return atVip === true;
-  const timedOut: string[] = [];
-  const mayServe = async (entry: MachineSpec) => {
-    const ready = await cluster.kubeAt(entry, (client) => client.readyz(signal)).catch(faultFrom);
-    if (typeof ready === 'boolean' || !ready.isTimeout) return ready === true;
-    const etcd = await cluster.talos(entry, (client) => client.etcdStatus({ signal })).catch(faultFrom);
-    if (!('isTimeout' in etcd)) return etcd.leader !== undefined;
-    if (!etcd.isTimeout) return false;
-    // An overloaded etcd is slow to report its status too, while a member without a leader still responds.
-    const services = await cluster.talos(entry, (client) => client.services({ signal })).catch(faultFrom);
-    if ('isTimeout' in services && services.isTimeout) timedOut.push(entry.name);
-    return !('isTimeout' in services) && services.some(({ id, state }) => id === 'etcd' && state === 'Running');
-  };
+  const atEndpoint = await apiStateOf(cluster.kube((client) => client.readyz(signal)));
+  if (atEndpoint === 'ready') return true;
+  if (options.withoutKubernetes === true) return false;
   const controlPlanes = options.rackFile.spec.machines.filter(({ role }) => role === 'controlplane');
-  if ((await Promise.all(controlPlanes.map(mayServe))).includes(true)) return true;
-  if (timedOut.length > 0) {
-    const reason = `The Kubernetes API and Talos on ${timedOut.join(', ')} timed out, so Kubernetes is treated as down and no node is drained. If the cluster is only slow, run the same command with a longer --timeout.`;
-    options.emit({ type: 'plan.doubted', reason });
-  }
-  return false;
+  const servers = await Promise.all(
+    controlPlanes.map((entry) => apiStateOf(cluster.kubeAt(entry, (client) => client.readyz(signal)))),
+  );
+  // The VIP may be moving to another control plane. The steps wait for it.
+  if (servers.includes('ready')) return true;
+  if ([atEndpoint, ...servers].every((state) => state === 'refused')) return false;
+  const members = await Promise.all(controlPlanes.map((entry) => etcdStateOf(entry, cluster, signal)));
+  const mayVote = members.filter((state) => state !== 'not-voting').length;
+  if (!members.includes('voting') && mayVote <= controlPlanes.length / 2) return false;
+  if (servers.some((state, at) => state === 'timeout' && members[at] === 'voting')) return true;
+  const unclear = controlPlanes.filter((_, at) => servers[at] !== 'refused').map(({ name }) => name);
+  throw kubernetesUnknown({ names: unclear.join(', ') || 'the cluster endpoint' });
+}
+
+const apiStateOf = (isReady: Promise<boolean>): Promise<ApiState> =>
+  isReady.then(
+    (ready) => (ready ? 'ready' : 'not-ready'),
+    (thrown: unknown) => (faultFrom(thrown).isTimeout ? 'timeout' : 'refused'),
+  );
+
+async function etcdStateOf(
+  entry: MachineSpec,
+  { talos }: OpenRack['cluster'],
+  signal: AbortSignal,
+): Promise<EtcdState> {
+  const status = await talos(entry, (client) => client.etcdStatus({ signal })).catch(faultFrom);
+  if (!('isTimeout' in status)) return status.leader === undefined ? 'not-voting' : 'voting';
+  if (!status.isTimeout) return 'not-voting';
+  // Talos reports a timeout both for a slow etcd and for one that is not running.
+  const services = await talos(entry, (client) => client.services({ signal })).catch(faultFrom);
+  if ('isTimeout' in services) return services.isTimeout ? 'timeout' : 'not-voting';
+  return services.some(({ id, state }) => id === 'etcd' && state === 'Running') ? 'timeout' : 'not-voting';
 }
 
 /**

@@ -101,6 +101,8 @@ export interface RackOptions {
   readonly retry: readonly string[];
   /** Gates that the operator overrides, with reasons. */
   readonly gateOverrides?: GateOverrides;
+  /** The operator has verified that Kubernetes is down, so a timeout of its API counts as an outage. */
+  readonly withoutKubernetes?: boolean;
   /** Called with each plan before the prompt. It saves the plan, or throws a fault if it differs from the saved one. */
   readonly validatePlan?: (plan: PlanView) => Promise<void>;
   readonly emit: Emit;

@@ -22,6 +22,7 @@ function listening(
   first: TalosObservation | string,
   ready: 'True' | 'False' | 'Unknown' | 'none' | 'no answer' = 'Unknown',
   node = 'cp-1',
+  isKubernetesDown = true,
 ) {
   const clock = new VirtualClock();
   const world = { answer: first, ready };
@@ -47,6 +48,7 @@ function listening(
         list: async () => nodes,
       } as never);
     },
+    isKubernetesDown,
     clock,
   });
   return { world, clock, asked: queried, check: () => step.check(never, signal) };
@@ -78,6 +80,17 @@ describe('confirmUnreachable', () => {
     await back.clock.sleep(minutes(2));
     back.world.ready = 'Unknown';
     expect(await back.check()).toEqual({ kind: 'done' });
+  });
+
+  it('never ends on timeouts alone unless Kubernetes is known to be down', async () => {
+    const { check, clock, world } = listening('talos/unreachable', 'no answer', 'cp-1', false);
+    await check();
+    await clock.sleep(minutes(9));
+    expect(await check()).toMatchObject({ kind: 'blocked' });
+    world.ready = 'Unknown';
+    await check();
+    await clock.sleep(minutes(1));
+    expect(await check()).toEqual({ kind: 'done' });
   });
 
   it('refuses immediately if Talos responds in any mode', async () => {

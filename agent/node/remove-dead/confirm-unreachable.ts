@@ -35,16 +35,19 @@ export interface ConfirmUnreachableOptions {
   readonly isIt: (identity: Identity) => boolean;
   readonly look: InspectAddress;
   readonly kube: UseKube;
+  /** Kubernetes is known to be down. Otherwise it has to confirm that it has lost the node too. */
+  readonly isKubernetesDown: boolean;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
 /**
  * Read-only step that confirms a machine is unreachable: for one minute, Talos responds at none of its addresses and
- * its kubelet does not report to Kubernetes. If the Kubernetes API is down too, possibly because of this machine, the
+ * its kubelet does not report to Kubernetes. If Kubernetes is known to be down, possibly because of this machine, the
  * wait is three minutes. Unreachable does not prove dead, so this step adds to the operator's confirmation and never
  * replaces it.
  */
-export function confirmUnreachable({ name, addresses, isIt, look, kube, clock }: ConfirmUnreachableOptions): Step {
+export function confirmUnreachable(options: ConfirmUnreachableOptions): Step {
+  const { name, addresses, isIt, look, kube, isKubernetesDown, clock } = options;
   let unreachableSince: Millis | undefined;
   let uncertainSince: Millis | undefined;
   let isKubeUnreachable = false;
@@ -80,6 +83,8 @@ export function confirmUnreachable({ name, addresses, isIt, look, kube, clock }:
         return blocked(why);
       }
       uncertainSince = undefined;
+      if (isKubeUnreachable && !isKubernetesDown)
+        return blocked('is unreachable, but the Kubernetes API does not respond to confirm it');
       unreachableSince ??= now;
       if (now - unreachableSince >= scaleTimeout(isKubeUnreachable ? uncertaintyTimeout : unreachablePeriod))
         return done;
@@ -92,7 +97,7 @@ export function confirmUnreachable({ name, addresses, isIt, look, kube, clock }:
   };
 }
 
-type ProbeOptions = Omit<ConfirmUnreachableOptions, 'kube' | 'clock'>;
+type ProbeOptions = Omit<ConfirmUnreachableOptions, 'kube' | 'isKubernetesDown' | 'clock'>;
 
 /**
  * Rechecks that the machine is unreachable. The backup between the first check and the steps that rely on it can take

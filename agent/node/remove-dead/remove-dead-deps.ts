@@ -36,6 +36,7 @@ export function removeDeadDeps(
       isIt,
       look: watch.look,
       kube: cluster.kube,
+      isKubernetesDown: !isKubeReachable,
       clock: ports.clock,
     },
     backup: backupDeps(rack, [name]),

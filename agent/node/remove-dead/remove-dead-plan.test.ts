@@ -34,7 +34,14 @@ function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
   const plan = removeDeadPlan({
     entry,
     fence: switched && fenceBy(name, power as unknown as MachinePower, new VirtualClock()),
-    silence: { addresses: () => [], isIt: () => true, look: kube, kube, clock: new VirtualClock() },
+    silence: {
+      addresses: () => [],
+      isIt: () => true,
+      isKubernetesDown: true,
+      look: kube,
+      kube,
+      clock: new VirtualClock(),
+    },
     backup: { newest: async () => undefined, take: async () => undefined, clock: new VirtualClock() },
     removed: { isNoted: () => false, note: async () => undefined },
     etcd: { ask: async () => cluster, leave: async ({ id }) => void left.push(id) },

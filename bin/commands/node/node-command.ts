@@ -7,7 +7,12 @@ import type { ReleaseFlags } from '../../actions/node/node-release.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseCount, parseMinutes } from '../../session/parse-options.ts';
 import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
-import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
+import {
+  withFingerprintOption,
+  withOutageOption,
+  withSearchOptions,
+  withServeOptions,
+} from '../../session/rack/rack-flags.ts';
 
 /** `rackwright node accept|add|replace|remove|release`: manages the nodes of a running cluster. */
 export const addNodeCommand: AddCommand = (program, cli) => {
@@ -43,7 +48,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
       const { nodeAdd } = await import('../../actions/node/node-add.ts');
       cli.end(await nodeAdd(path, flags, cli));
     });
-  withPlanOptions(withFingerprintOption(node.command('replace')))
+  withPlanOptions(withOutageOption(withFingerprintOption(node.command('replace'))))
     .description('Remove a dead node from the cluster and install the machine that now has its rack file entry')
     .argument('<machine>', 'machine name')
     .argument(
@@ -58,7 +63,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
       const { nodeReplace } = await import('../../actions/node/node-replace.ts');
       cli.end(await nodeReplace(path, machine, flags, cli));
     });
-  withPlanOptions(node.command('remove'))
+  withPlanOptions(withOutageOption(node.command('remove')))
     .description('Remove a node from the cluster and wipe its system disk; a dead machine is held instead of wiped')
     .argument('<machine>', 'machine name')
     .argument('[rack-file]', 'path to the rack file, which must still list the machine', defaultRackFile)

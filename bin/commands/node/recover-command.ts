@@ -2,12 +2,12 @@ import type { NodeAddFlags } from '../../actions/node/node-add.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseReason } from '../../session/parse-options.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
-import { withFingerprintOption } from '../../session/rack/rack-flags.ts';
+import { withFingerprintOption, withOutageOption } from '../../session/rack/rack-flags.ts';
 import { withPlanOptions } from './node-command.ts';
 
 /** `rackwright recover`: diagnoses and repairs a broken cluster. */
 export const addRecoverCommand: AddCommand = (program, cli) => {
-  withPlanOptions(withFingerprintOption(program.command('recover')))
+  withPlanOptions(withOutageOption(withFingerprintOption(program.command('recover'))))
     .description('Diagnose a broken cluster, show the evidence, and repair the most severe problem after confirmation')
     .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .option('--case <kind>', 'repair only this case, e.g. worker-dead, even if a more severe one exists')

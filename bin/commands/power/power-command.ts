@@ -6,6 +6,7 @@ import type { PowerStatusFlags } from '../../actions/power/power-status.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { listOutput, parseReason } from '../../session/parse-options.ts';
 import { machinesAndRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withOutageOption } from '../../session/rack/rack-flags.ts';
 import { withPlanOptions } from '../node/node-command.ts';
 
 /** `rackwright power`: controls machine power through BMCs or the rack file's `power` setting. */
@@ -30,7 +31,7 @@ export const addPowerCommand: AddCommand = (program, cli) => {
     parseReason,
   ] as const;
   for (const [wish, description] of powerActions)
-    withPlanOptions(wish === 'on' ? add(wish) : add(wish).option(...offlineVolumes))
+    withPlanOptions(wish === 'on' ? add(wish) : withOutageOption(add(wish)).option(...offlineVolumes))
       .description(description)
       .action(async (words: readonly string[], flags: PowerFlags, command: Command) => {
         const { power: run } = await import('../../actions/power/power.ts');

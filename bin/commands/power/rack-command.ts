@@ -2,13 +2,15 @@ import type { RackPowerFlags } from '../../actions/power/rack-power.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collectGate } from '../../session/parse-options.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withOutageOption } from '../../session/rack/rack-flags.ts';
 import { withPlanOptions } from '../node/node-command.ts';
 
 /** `rackwright rack off|on`: powers a whole rack off or on in dependency order. */
 export const addRackCommand: AddCommand = (program, cli) => {
   const rack = program.command('rack').description('Shut down or start up a whole rack');
   for (const [wish, description] of powerActions)
-    withPlanOptions(rack.command(wish).argument('[rack-file]', 'path to the rack file', defaultRackFile))
+    withPlanOptions(wish === 'off' ? withOutageOption(rack.command(wish)) : rack.command(wish))
+      .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .description(description)
       .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate)
       .action(async (path: string, flags: RackPowerFlags) => {

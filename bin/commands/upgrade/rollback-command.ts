@@ -2,6 +2,7 @@ import type { RollbackFlags } from '../../actions/upgrade/rollback.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collectGate } from '../../session/parse-options.ts';
 import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
+import { withOutageOption } from '../../session/rack/rack-flags.ts';
 import { withPlanOptions } from '../node/node-command.ts';
 import { downtimeOptions } from './upgrade-options.ts';
 
@@ -20,7 +21,7 @@ export const addRollbackCommand: AddCommand = (program, cli) => {
     )
     .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate);
   for (const option of downtimeOptions()) command.addOption(option);
-  withPlanOptions(command).action(async (first: string, second: string, flags: RollbackFlags) => {
+  withPlanOptions(withOutageOption(command)).action(async (first: string, second: string, flags: RollbackFlags) => {
     const [machine, path] = await machineAndRackFile(first, second, cli.world);
     const { rollback } = await import('../../actions/upgrade/rollback.ts');
     cli.end(await rollback(path, machine, flags, cli));

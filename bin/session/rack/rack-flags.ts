@@ -51,6 +51,13 @@ export const withFingerprintOption = (command: Command): Command =>
     collectFingerprint,
   );
 
+/** Adds the option of commands that can take a machine down while Kubernetes is down. */
+export const withOutageOption = (command: Command): Command =>
+  command.option(
+    '--without-kubernetes',
+    'if the Kubernetes API does not respond, treat it as down and go on without a cordon or drain',
+  );
+
 /** Adds the options of commands that inspect machines. */
 export const withInventoryOptions = (command: Command): Command =>
   withSearchOptions(command)

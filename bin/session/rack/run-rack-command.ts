@@ -23,6 +23,7 @@ export interface RackFlags extends SearchFlags, ServeFlags, FingerprintFlags {
   readonly tui: boolean;
   readonly state?: string;
   readonly parallel?: number;
+  readonly withoutKubernetes?: boolean;
 }
 
 const nameUnknown = defineFault<{ option: string; name: string; names: readonly string[] }>('bin/name-unknown', {
@@ -115,6 +116,7 @@ export async function runRackCommand(
       allowInterfaces: flags.allowInterface ?? [],
       writer: lock.writer,
       retry: flags.retry ?? [],
+      withoutKubernetes: flags.withoutKubernetes === true,
       emit,
       leave,
       pause,
