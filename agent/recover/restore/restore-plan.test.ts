@@ -23,6 +23,7 @@ describe('restorePlan', () => {
       dead: [
         {
           silence: {
+            isKubernetesDown: true,
             ...{ name: 'cp-2', addresses: () => [], isIt: () => true },
             ...{ look: fail, kube: fail, clock: new VirtualClock() },
           },
