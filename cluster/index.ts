@@ -25,9 +25,11 @@ export { type EtcdSnapshot, readEtcdSnapshot } from './etcd-snapshot/read-etcd-s
 export { snapshotOfDatabase } from './etcd-snapshot/snapshot-of-database.ts';
 export { adaptFluxManifest, type FluxManifestOptions } from './flux/adapt-flux-manifest.ts';
 export { hasAppliedFlux, ignoringBootstrap } from './flux/bootstrap-patches.ts';
+export { withEgress } from './flux/flux-egress.ts';
 export { hostPodName } from './flux/flux-host-pod.ts';
 export { fluxNamespace, fluxObjects, revisionOf } from './flux/flux-objects.ts';
 export { type FluxProgress, fluxProgress } from './flux/flux-progress.ts';
+export { registrySecrets, withRegistrySecrets } from './flux/registry-secrets.ts';
 export { servedAt } from './flux/served-at.ts';
 export { type DeprecatedApi, findWriters, parseDeprecatedApis } from './kube/deprecated-apis.ts';
 export { connectKube, type KubeClient } from './kube/kube-client.ts';

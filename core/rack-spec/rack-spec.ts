@@ -3,6 +3,7 @@ import { backupSettings } from './keys/backups.ts';
 import { bootSettings, type MachineBoot } from './keys/boot.ts';
 import { type ConfigPatchSpec, layeredPatches } from './keys/config-patch.ts';
 import type { DiskMatch, DiskSelector } from './keys/disk-selector.ts';
+import { egress } from './keys/egress.ts';
 import { type Encryption } from './keys/encryption.ts';
 import { fluxSource } from './keys/flux-source.ts';
 import { agentSettings, alertSettings, hook } from './keys/hooks.ts';
@@ -101,7 +102,8 @@ export const rackShape = z.strictObject({
     })
     .prefault({})
     .describe('Kubernetes networks and scheduling.'),
-  registries: registries.optional().describe('Image registry mirrors.'),
+  registries: registries.optional().describe('Image registry mirrors, logins and CAs.'),
+  egress: egress.optional().describe('Proxy and extra CAs for Talos and Flux.'),
   patches: layeredPatches.optional().describe('Machine config patches, for all machines or by role.'),
   variablesFile: z
     .string()

@@ -22,7 +22,8 @@ export async function digestSources(
     texts.set(one, content?.replaceAll('\r\n', '\n'));
     return content;
   };
-  const { spec } = await loadRackFile({ file: path, text, directory }, { readText });
+  // Secrets are no part of the digest, so they need not be available.
+  const { spec } = await loadRackFile({ file: path, text, directory }, { readText }, { allowsMissing: true });
   for (const name of others) await readText(resolve(directory, name));
   // Talos reads some scalars of an inline patch differently from YAML 1.2, so their source text counts too.
   const inline: string[] = [];

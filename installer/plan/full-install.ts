@@ -1,5 +1,12 @@
 import { resolve } from 'node:path';
-import { isCozystack, layersWithoutVolumes, platformLayers, servedAt } from '../../cluster/index.ts';
+import {
+  isCozystack,
+  layersWithoutVolumes,
+  platformLayers,
+  registrySecrets,
+  servedAt,
+  withEgress,
+} from '../../cluster/index.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
@@ -17,7 +24,8 @@ export async function fullInstall({ options, ports, memory, run }: OpenRack): Pr
   const { spec } = options.rackFile;
   const path = resolve(options.directory, spec.flux.manifest);
   const manifest = [
-    ...(await readFluxManifest({ spec, path }, ports.files)),
+    ...withEgress(await readFluxManifest({ spec, path }, ports.files), spec),
+    ...(isCozystack(spec) ? [] : registrySecrets(spec)),
     ...(await readFluxSecrets({ directory: options.directory, file: spec.flux.secretsFile }, ports.files)),
   ];
   return (deps) => withVerifyTitles(installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() }), memory);

@@ -1,9 +1,11 @@
+import { isCozystack, withRegistrySecrets } from '../../cluster/index.ts';
 import type { SourceLocation } from '../../core/fault.ts';
 import { clusterSubnetProblems, defaultNodeMask } from '../../core/rack-spec/checks/cluster-subnet-problems.ts';
 import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import { type RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isInSubnet } from '../../core/values/ipv4.ts';
 import { selectorProblem } from './classes/class-selector.ts';
+import { loadHostAccess } from './load-host-access.ts';
 import { loadPatches } from './load-patches.ts';
 import type { SecretSources } from './load-variables.ts';
 import { parseRackDocument, type RackFile } from './parse-rack-file.ts';
@@ -34,10 +36,12 @@ export async function loadRackFile(
   const invalidSelectors = selectorProblems(parsed);
   if (invalidSelectors.length > 0) throw invalidRackFileFault(file, invalidSelectors);
   const patched = await loadPatches({ parsed, document, directory }, files, secrets);
-  const { spec, problems: ofValues } = await loadPlatformValues(patched.spec, directory, files);
+  const access = await loadHostAccess({ ...parsed, spec: patched.spec }, directory, files, secrets);
+  const { spec, problems: ofValues } = await loadPlatformValues(withRegistrySecrets(access.spec), directory, files);
   const problems = [
     ...ofValues.map(({ path, message }) => ({ place: document.place(path), message })),
     ...patched.problems,
+    ...access.problems,
   ];
   if (problems.length > 0) throw invalidRackFileFault(file, problems);
   // Imported lazily: it loads the full Talos config schema, which most rack files do not need. Placeholders for
@@ -53,7 +57,12 @@ export async function loadRackFile(
       problems.push({ place: document.place(['cluster', key]), message: `${spec.cluster[key]} ${message}` });
   }
   if (problems.length > 0) throw invalidRackFileFault(file, problems);
-  const warnings = [...gatewayWarnings(spec), ...patched.missing, ...(findings?.warnings ?? [])];
+  const warnings = [
+    ...gatewayWarnings(spec),
+    ...egressWarnings(spec),
+    ...new Set([...patched.missing, ...access.missing]),
+    ...(findings?.warnings ?? []),
+  ];
   return { ...parsed, spec: withPlatformPatches(spec), warnings };
 }
 
@@ -63,6 +72,11 @@ const gatewayWarnings = (spec: RackSpec): string[] =>
       ? []
       : `the gateway ${gateway} is outside ${subnet}, so machines get an on-link route to it`,
   );
+
+const egressWarnings = (spec: RackSpec): string[] =>
+  spec.egress !== undefined && isCozystack(spec)
+    ? ['egress applies only to Talos: Cozystack installs its own Flux']
+    : [];
 
 interface Parsed {
   readonly file: string;

@@ -17,7 +17,7 @@ const settingsChanged = defineFault<{ changes: readonly string[] }>('installer/s
 
 /** The cluster-wide and per-machine settings to record in the journal, keyed by path. */
 export function settingsOf(spec: RackSpec): Memory {
-  const { talos, kubernetes, network, cluster, registries, machines } = spec;
+  const { talos, kubernetes, network, cluster, registries, egress, machines } = spec;
   const { interface: _, trustedBecause: __, ...addresses } = network;
   // Always record the plain installer as the default, whichever one the Talos version uses: existing journals are
   // compared with this value.
@@ -46,7 +46,8 @@ export function settingsOf(spec: RackSpec): Memory {
     ];
   });
   const mirrors = registries === undefined ? [] : [['registries', textOf(registries)] as const];
-  return Object.fromEntries([...lines.filter(([, value]) => value !== 'undefined'), ...mirrors, ...own]);
+  const proxy = egress === undefined ? [] : [['egress', textOf(egress)] as const];
+  return Object.fromEntries([...lines.filter(([, value]) => value !== 'undefined'), ...mirrors, ...proxy, ...own]);
 }
 
 /** Recorded only if set, because existing journals lack them. */

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { SecretText } from '../../core/values/secret-text.ts';
 import { isContractAtLeast, type TalosContract } from '../../talos/document/talos-contract.ts';
 import { createSecrets, renderMachineConfig, type TalosSecrets } from '../../talos/index.ts';
 import { exampleDisk, exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
@@ -107,6 +108,20 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
       }
     },
   );
+
+  it('accepts a proxy, extra CAs, and a login and CA for a registry', async () => {
+    const loaded = { password: new SecretText('p@ss: word'), ca: new SecretText(secrets.osCa.crt) };
+    const access = { username: 'rack', password: '${PASSWORD}', caFile: 'ca.pem', loaded };
+    const spec = {
+      ...exampleSpec({ talos: release }),
+      egress: { proxy: 'http://proxy.lab:3128', ...access },
+      registries: { ...exampleSpec({ rack: { registries } }).registries!, hosts: { 'mirror.lab:5000': access } },
+    };
+    const verdict = await evaluate(renderMachineConfig({ ...exampleRequest('controlplane', spec), secrets }));
+    expect(verdict).toMatchObject({ error: '', warnings: [] });
+    for (const part of ['http://rack:p%40ss%3A%20word@proxy.lab:3128', 'TrustedRootsConfig', 'p@ss: word'])
+      expect(verdict.encoded).toContain(part);
+  });
 
   it('accepts DHCP, a schematic, kubelet and etcd subnets, and an AES-CBC secret', async () => {
     const { secretboxEncryptionSecret, ...rest } = secrets;

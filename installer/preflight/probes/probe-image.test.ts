@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineFault } from '../../../core/fault.ts';
 import type { FetchHttp, HttpResult } from '../../../core/ports.ts';
+import { SecretText } from '../../../core/values/secret-text.ts';
 import { firstHostOf, parseReference, probeImage } from './probe-image.ts';
 
 const unreachable = defineFault<{ url: string }>('test/probe-image-silent', {
@@ -32,6 +33,19 @@ describe('probeImage', () => {
       [at('https://ghcr.io/v2')]: { headers: { 'docker-content-digest': 'sha256:1' } },
     });
     expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({ kind: 'there', digest: 'sha256:1' });
+  });
+
+  it('logs in at a mirror that asks, and sends its login to no other host', async () => {
+    const basic = `Basic ${btoa('robot:secret')}`;
+    const { ask: fetchAnswer, asked: requests } = registry({
+      [at('https://mirror.lab:5000/v2')]: { status: 401, headers: { 'www-authenticate': 'Basic realm="lab"' } },
+      [`${at('https://mirror.lab:5000/v2')} ${basic}`]: { status: 404 },
+      [at('https://ghcr.io/v2')]: { status: 401 },
+    });
+    const mirrors = { '*': { endpoints: ['https://mirror.lab:5000'], fallback: true } };
+    const login = { username: 'robot', loaded: { password: new SecretText('secret') } };
+    await probeImage(image, { mirrors, hosts: { 'mirror.lab:5000': login } }, fetchAnswer, never);
+    expect(requests.filter((line) => line.includes(basic))).toEqual([`${at('https://mirror.lab:5000/v2')} ${basic}`]);
   });
 
   it('fetches an anonymous token and retries with it', async () => {

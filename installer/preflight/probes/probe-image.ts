@@ -1,5 +1,6 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { FetchHttp, HttpResult } from '../../../core/ports.ts';
+import { loginOf } from '../../../core/rack-spec/keys/host-access.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseChallenge, parseToken } from '../../artifact/registry-challenge.ts';
 import type { ImageAnswer } from './probes.ts';
@@ -26,7 +27,11 @@ export async function probeImage(
   const { host, repository, version } = parseReference(reference);
   let last: ImageAnswer = { kind: 'unasked', why: 'no registry endpoint is allowed' };
   for (const base of endpointsOf(host, registries)) {
-    last = await probeAt(`${base}/${repository}/manifests/${version}`, fetchAnswer, signal).catch(
+    const login = loginOf(registries?.hosts?.[URL.parse(base)?.host ?? '']);
+    const basic = login && {
+      authorization: `Basic ${Buffer.from(`${login.username}:${login.password}`).toString('base64')}`,
+    };
+    last = await probeAt(`${base}/${repository}/manifests/${version}`, basic, fetchAnswer, signal).catch(
       (thrown: unknown) => ({
         kind: 'unasked' as const,
         why: faultFrom(thrown).message,
@@ -68,26 +73,38 @@ function endpointsOf(host: string, registries: RackSpec['registries']): readonly
   return mirror === undefined || mirror.fallback ? [...endpoints, own] : endpoints;
 }
 
-async function probeAt(url: string, fetchAnswer: FetchHttp, signal: AbortSignal): Promise<ImageAnswer> {
+type Login = { readonly authorization: string };
+
+async function probeAt(
+  url: string,
+  login: Login | undefined,
+  fetchAnswer: FetchHttp,
+  signal: AbortSignal,
+): Promise<ImageAnswer> {
   const head = (headers: Record<string, string>) =>
     fetchAnswer({ method: 'HEAD', url, headers: { accept: anyManifest, ...headers } }, signal);
   const first = await head({});
-  const token = first.status === 401 ? await tokenFor(first, fetchAnswer, signal) : undefined;
-  const answer = token === undefined ? first : await head({ authorization: `Bearer ${token}` });
+  const token = first.status === 401 ? await tokenFor(first, login, fetchAnswer, signal) : undefined;
+  const credentials = token === undefined ? login : { authorization: `Bearer ${token}` };
+  const answer = first.status === 401 && credentials !== undefined ? await head(credentials) : first;
   const digest = answer.headers['docker-content-digest'];
   if (answer.status === 200) return { kind: 'there', ...(digest === undefined ? {} : { digest }) };
   if (answer.status === 404) return { kind: 'missing', says: `${new URL(url).host} returned 404` };
   return { kind: 'unasked', why: `${new URL(url).host} returned ${answer.status}` };
 }
 
-/** Fetches the registry's anonymous token. */
+/** Fetches a token, which is anonymous without a login. */
 async function tokenFor(
   { headers }: HttpResult,
+  login: Login | undefined,
   fetchAnswer: FetchHttp,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const url = parseChallenge(headers['www-authenticate']);
   if (url === undefined) return undefined;
-  const { status, text } = await fetchAnswer({ method: 'GET', url: url.href }, signal);
+  const { status, text } = await fetchAnswer(
+    { method: 'GET', url: url.href, ...(login && { headers: login }) },
+    signal,
+  );
   return status === 200 ? parseToken(text) : undefined;
 }

@@ -2,6 +2,7 @@ import { contractOf, isContractAtLeast } from '../../document/talos-contract.ts'
 import type { PlainDocument } from '../../document-builder/config-document.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 import { connectivityProbe } from './connectivity-probe.ts';
+import { egressDocuments } from './egress-settings.ts';
 import { kubernetesDocuments } from './kubernetes-documents.ts';
 import { mainDocument } from './main-document.ts';
 import { networkDocuments } from './network-documents.ts';
@@ -11,13 +12,16 @@ import { systemDocuments } from './system-documents.ts';
 export function machineConfigDocuments(request: MachineConfigRequest): PlainDocument[] {
   const { form: contract = contractOf(request.spec.talos.version) } = request;
   const main = mainDocument(contract, request);
+  const egress = egressDocuments(contract, request.spec);
   // A 1.11-style config on an upgraded machine still needs the probe, as a separate document.
-  if (!isContractAtLeast(contract, 'v1.12')) return [main, ...connectivityProbe(request.spec, request.machine)];
-  if (!isContractAtLeast(contract, 'v1.14')) return [main, ...networkDocuments(contract, request)];
+  if (!isContractAtLeast(contract, 'v1.12'))
+    return [main, ...connectivityProbe(request.spec, request.machine), ...egress];
+  if (!isContractAtLeast(contract, 'v1.14')) return [main, ...networkDocuments(contract, request), ...egress];
   return [
     main,
     ...systemDocuments(contract, request),
     ...networkDocuments(contract, request),
+    ...egress,
     ...kubernetesDocuments(contract, request),
   ];
 }

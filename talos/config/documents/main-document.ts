@@ -7,6 +7,7 @@ import { installerImage } from '../installer-image.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 import { clusterConfig, controlPlaneClusterConfig, etcdConfig, kubeletSubnets } from './cluster-config.ts';
 import { diskEncryption } from './disk-encryption.ts';
+import { proxySection } from './egress-settings.ts';
 import { excludeFromLoadBalancers, kubePrismPort } from './kubernetes-defaults.ts';
 import { kubernetesImages } from './kubernetes-images.ts';
 import { networkSections } from './network-documents.ts';
@@ -55,6 +56,7 @@ function machineSections(contract: TalosContract, request: MachineConfigRequest)
       nodeIP: { validSubnets: kubeletSubnets(spec, machine) },
     },
     ...(hasDocuments ? {} : { ...networkSections(request), ...mirrorSections(spec) }),
+    ...proxySection(spec),
     install: {
       ...(diskPath === undefined
         ? { diskSelector: installDiskSelector(installDisk, machine.name) }

@@ -6,6 +6,7 @@ import { connectivityProbe } from './connectivity-probe.ts';
 import { legacyInterfaces } from './legacy-interfaces.ts';
 import { linkDocuments } from './link-documents.ts';
 import { planLinks } from './plan-links.ts';
+import { registryHostDocuments } from './registry-hosts.ts';
 import { mirrorDocuments } from './registry-mirrors.ts';
 
 /** Builds the hostname, link, resolver, time, mirror and VIP documents, for Talos 1.12 and later. */
@@ -23,6 +24,7 @@ export function networkDocuments(contract: TalosContract, request: MachineConfig
     ),
     ...connectivityProbe(spec, machine),
     ...mirrorDocuments(contract, spec),
+    ...registryHostDocuments(contract, spec),
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
+import { registryHostSection } from './registry-hosts.ts';
 
 /** Builds one document per registry mirror, for Talos 1.12 and later. */
 export const mirrorDocuments = (contract: TalosContract, { registries }: RackSpec): PlainDocument[] =>
@@ -13,8 +14,8 @@ export const mirrorDocuments = (contract: TalosContract, { registries }: RackSpe
   );
 
 /** The same settings as `machine.registries`, for Talos 1.11. */
-export const mirrorSections = ({ registries }: RackSpec) => {
-  const mirrors = Object.entries(registries?.mirrors ?? {}).map(
+export const mirrorSections = (spec: RackSpec) => {
+  const mirrors = Object.entries(spec.registries?.mirrors ?? {}).map(
     ([name, { endpoints, overridePath, fallback }]) =>
       [
         name,
@@ -25,5 +26,9 @@ export const mirrorSections = ({ registries }: RackSpec) => {
         },
       ] as const,
   );
-  return mirrors.length === 0 ? {} : { registries: { mirrors: Object.fromEntries(mirrors) } };
+  const registries = {
+    ...(mirrors.length === 0 ? {} : { mirrors: Object.fromEntries(mirrors) }),
+    ...registryHostSection(spec),
+  };
+  return Object.keys(registries).length === 0 ? {} : { registries };
 };
