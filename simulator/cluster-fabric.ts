@@ -3,6 +3,7 @@ import type { NodeConfig } from './config/node-config.ts';
 import { type EtcdCluster, EtcdClusters } from './etcd/sim-etcd.ts';
 import { KubernetesPlane } from './kubernetes/cluster-kubernetes.ts';
 import type { KubeStore } from './kubernetes/objects/kube-store.ts';
+import type { ClusterSnapshot, KubeSnapshot } from './rack-snapshot.ts';
 import type { SeededRandom } from './seeded-random.ts';
 import { type Identity, isSameCertificate, issueLeaf } from './sim-pki.ts';
 import { pace } from './time/pace.ts';
@@ -28,6 +29,7 @@ export class ClusterFabric {
   readonly #startControllers: StartControllers;
   readonly #trustds = new Map<() => NodeConfig, Clock>();
   readonly #planes = new Map<bigint, KubernetesPlane>();
+  readonly #restored = new Map<bigint, KubeSnapshot | undefined>();
   readonly #signal: AbortSignal;
 
   constructor(options: {
@@ -80,9 +82,24 @@ export class ClusterFabric {
     const known = this.#planes.get(cluster.id);
     if (known !== undefined) return known;
     const plane = new KubernetesPlane(config.cluster, this.#clock, this.#signal);
+    const restored = this.#restored.get(cluster.id);
+    if (restored !== undefined) plane.store.restore(restored);
     this.#startControllers(plane.store, this.#signal);
     this.#planes.set(cluster.id, plane);
     return plane;
+  }
+
+  snapshot(): readonly ClusterSnapshot[] {
+    return this.etcd.clusters.map((one) => ({
+      etcd: one.snapshot(),
+      kubernetes: this.#planes.get(one.id)?.store.snapshot(),
+    }));
+  }
+
+  /** Adds a stopped cluster. Its objects are loaded when its first API server starts. */
+  restore({ etcd, kubernetes }: ClusterSnapshot): void {
+    this.etcd.restore(etcd);
+    this.#restored.set(etcd.id, kubernetes);
   }
 
   /** Raises the NOSPACE alarm on every etcd member. */

@@ -9,8 +9,9 @@ import { bootFromNetwork, type FirmwareDeps } from './network/sim-firmware.ts';
 import { leaseAddress } from './network/talos-dhcp.ts';
 import { type InjectedFailure, injectedFailures } from './node/injected-failures.ts';
 import { runTalos } from './node/sim-talos.ts';
-import { type LimitedFault, limitedFaults, type TalosHost } from './node/talos-host.ts';
+import { type BootFrom, type LimitedFault, limitedFaults, type TalosHost } from './node/talos-host.ts';
 import type { TalosNode } from './node/talos-node.ts';
+import { type MachineSnapshot, restoreDisk, snapshotDisk } from './rack-snapshot.ts';
 import { bmcAddressOf, type MachineFault, type MachineScenario, type RackScenario } from './scenario.ts';
 import { seededRandom } from './seeded-random.ts';
 import { type MachineStatistics, noCounts } from './statistics.ts';
@@ -59,11 +60,29 @@ export class SimMachine {
     this.#counters.networkOverrides += 1;
   }
 
-  powerOn(onCrash: (reason: unknown) => void): void {
+  /** The Talos that is running, or ran last. */
+  get node(): TalosNode | undefined {
+    return this.#node;
+  }
+
+  snapshot(): MachineSnapshot {
+    const holdsVip = this.#node?.heldVip !== undefined;
+    return { disks: this.disks.map(snapshotDisk), counters: this.#counters, holdsVip };
+  }
+
+  /** Restores the disks and starts their Talos by kexec, as after an install. That boot is not counted again. */
+  restore({ disks, counters }: MachineSnapshot, onCrash: (reason: unknown) => void): void {
+    for (const [index, disk] of this.disks.entries()) if (disks[index] !== undefined) restoreDisk(disk, disks[index]);
+    this.powerOn(onCrash, true);
+    Object.assign(this.#counters, counters, { talosBoots: counters.talosBoots - 1 });
+  }
+
+  powerOn(onCrash: (reason: unknown) => void, skipsFirmware = false): void {
     if (this.#power !== undefined) return;
     const off = new AbortController();
     this.#counters.powerOns += 1;
-    const life = this.#fault('dead') === undefined ? this.#live(off.signal).catch(onCrash) : aborted(off.signal);
+    const life =
+      this.#fault('dead') === undefined ? this.#live(off.signal, skipsFirmware).catch(onCrash) : aborted(off.signal);
     const power = { off, life };
     this.#power = power;
     // A machine that shut itself down can be powered on again.
@@ -97,26 +116,30 @@ export class SimMachine {
     this.#node.responseDelay = delay;
   }
 
-  /** Boot order: network, then disk, then start over. */
   /** Makes the running Talos notice that a test has changed `disks`. */
   rescanDisks(): void {
     this.#node?.change({});
   }
 
-  async #live(signal: AbortSignal): Promise<void> {
+  /** Boot order: network, then disk, then start over. */
+  async #live(signal: AbortSignal, skipsFirmware: boolean): Promise<void> {
     const host = this.#host;
     const world = this.#worldFor(host, signal);
     const onBoot = (node: TalosNode) => {
       this.#node = node;
     };
+    const runUntilOff = async (from: BootFrom) => {
+      let end = await runTalos(host, from, signal, onBoot);
+      while (end === 'kexec') end = await runTalos(host, 'kexec', signal, onBoot);
+      return end === 'off';
+    };
+    if (skipsFirmware && (await runUntilOff('kexec'))) return;
     while (await sleepUnlessAborted(host.random.around(pace.powerOnSelfTest), host.clock, signal)) {
       const isFetched = await bootFromNetwork(world);
       if (isFetched) this.#counters.networkBoots += 1;
       else if (!this.disks.some((disk) => disk.install !== undefined && disk.isBootable)) continue;
       else await this.#showMenu(signal);
-      let end = await runTalos(host, isFetched ? 'network' : 'disk', signal, onBoot);
-      while (end === 'kexec') end = await runTalos(host, 'kexec', signal, onBoot);
-      if (end === 'off') return;
+      if (await runUntilOff(isFetched ? 'network' : 'disk')) return;
     }
   }
 

@@ -8,6 +8,8 @@ import { runFlux } from './kubernetes/flux/flux-controllers.ts';
 import { runVolumes } from './linstor/run-volumes.ts';
 import { SimLinstor } from './linstor/sim-linstor.ts';
 import type { InjectedFailure } from './node/injected-failures.ts';
+import type { RackSnapshot } from './rack-snapshot.ts';
+import { restoreRack } from './restore-rack.ts';
 import { bmcAddressOf, type RackScenario } from './scenario.ts';
 import { seededRandom } from './seeded-random.ts';
 import { SimMachine } from './sim-machine.ts';
@@ -39,6 +41,10 @@ export interface SimRack {
   /** Raises the NOSPACE alarm on every etcd member. */
   fillEtcd(): void;
   statistics(): RackStatistics;
+  /** Copies the persistent state of a rack that has just been installed. */
+  snapshot(): RackSnapshot;
+  /** Loads a snapshot into a rack that was never powered on, and resolves when its cluster is running. */
+  restore(snapshot: RackSnapshot): Promise<void>;
   /** Stops everything and closes all sockets. Rejects if a part of the simulator crashed. */
   close(): Promise<void>;
 }
@@ -123,6 +129,14 @@ export async function startRack(
       fabric.roundTrip = millis;
     },
     fillEtcd: () => fabric.fillEtcd(),
+    snapshot() {
+      const installed = machines.filter(({ node }) => node?.isConfigured === true);
+      return structuredClone({
+        machines: new Map(installed.map((machine) => [machine.scenario.name, machine.snapshot()])),
+        clusters: fabric.snapshot(),
+      });
+    },
+    restore: (snapshot) => restoreRack(structuredClone(snapshot), { machines, fabric, clock, crashes }),
     statistics: () => ({
       machines: new Map(machines.map((machine) => [machine.scenario.name, machine.statistics])),
       bootstraps: fabric.etcd.clusters.length,

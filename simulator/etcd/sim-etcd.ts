@@ -1,4 +1,5 @@
 import { isTalosAtLeast } from '../node/talos-release.ts';
+import type { EtcdSnapshot } from '../rack-snapshot.ts';
 import type { SeededRandom } from '../seeded-random.ts';
 
 export interface EtcdMember {
@@ -28,10 +29,19 @@ export class EtcdCluster {
   #term = 1n;
   #storageMinor = 6;
 
-  constructor(ca: string, random: SeededRandom) {
-    this.id = random.uint64();
+  constructor(ca: string, random: SeededRandom, id: bigint = random.uint64()) {
+    this.id = id;
     this.ca = ca;
     this.#random = random;
+  }
+
+  snapshot(): EtcdSnapshot {
+    return { id: this.id, ca: this.ca, members: [...this.members.values()], leader: this.leader?.id };
+  }
+
+  /** Makes this member the leader, if it is up. */
+  elect(id: bigint | undefined): void {
+    this.#lead(this.listed.find((member) => member.id === id && member.isUp));
   }
 
   /** More than half of the voting members are up. */
@@ -149,6 +159,15 @@ export class EtcdClusters {
     const cluster = new EtcdCluster(ca, this.#random);
     this.clusters.push(cluster);
     return { cluster, member: cluster.add(hostname, address, false) };
+  }
+
+  /** Adds a cluster whose members are all stopped. */
+  restore({ id, ca, members }: EtcdSnapshot): void {
+    // Skips the IDs that a rack with the same seed has handed out.
+    for (let used = 0; used <= members.length; used++) this.#random.uint64();
+    const cluster = new EtcdCluster(ca, this.#random, id);
+    for (const member of members) cluster.members.set(member.id, { ...member, isUp: false });
+    this.clusters.push(cluster);
   }
 
   byId(id: bigint): EtcdCluster | undefined {

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../../cluster/kube/kube-object.ts';
 import type { Clock } from '../../../core/ports.ts';
+import type { KubeSnapshot } from '../../rack-snapshot.ts';
 import { type Change, KubeWatchLog } from '../watching/kube-watch-log.ts';
 import type { KindInfo } from './kube-kinds.ts';
 import type { Owners } from './kube-ownership.ts';
@@ -61,6 +62,19 @@ export class KubeLedger {
     const what = before === undefined ? 'ADDED' : 'MODIFIED';
     this.#tell(kind, what, next, before);
     return { what, object: viewOf(next, kind) };
+  }
+
+  snapshot(kinds: readonly KindInfo[]): KubeSnapshot {
+    const objects = [...new Map(kinds.map((kind) => [resourceOf(kind), kind])).values()].flatMap((kind) =>
+      this.objects.all(kind).map(({ object, owners }) => ({ kind, object, owners })),
+    );
+    return { resourceVersion: this.#resourceVersion, lastUid: this.#uid, objects };
+  }
+
+  restore({ resourceVersion, lastUid, objects }: KubeSnapshot): void {
+    this.#resourceVersion = resourceVersion;
+    this.#uid = lastUid;
+    for (const { kind, object, owners } of objects) this.objects.put(kind, stored(object, owners));
   }
 
   remove(kind: KindInfo, last: Stored): void {

@@ -2,6 +2,7 @@ import type { KubeObject, ObjectMeta } from '../../../cluster/kube/kube-object.t
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, millis } from '../../../core/values/millis.ts';
 import { establishedStatus } from '../../node/established-status.ts';
+import type { KubeSnapshot } from '../../rack-snapshot.ts';
 import { ServedKinds } from '../../resources/served-kinds.ts';
 import { type Selection, selects } from '../kube-selector.ts';
 import { Workloads } from '../pods/workloads.ts';
@@ -136,6 +137,17 @@ export class KubeStore {
     const written = this.#update(kind, object, { manager });
     if (object['status'] === undefined || !kind.hasStatus) return written;
     return this.#update(kind, object, { manager, subresource: 'status' });
+  }
+
+  snapshot(): KubeSnapshot {
+    return this.#ledger.snapshot(this.kinds);
+  }
+
+  /** Loads a snapshot into a new store. */
+  restore(snapshot: KubeSnapshot): void {
+    this.#ledger.restore(snapshot);
+    for (const crd of this.all('apiextensions.k8s.io/v1', 'CustomResourceDefinition'))
+      this.#served.serve(crd.metadata.name, kindsOfCrd(crd));
   }
 
   #update(kind: KindInfo, object: KubeObject, by: Write): KubeObject {

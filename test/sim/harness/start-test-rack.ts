@@ -5,6 +5,7 @@ import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { setTimeout } from 'node:timers/promises';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import type { StampedEvent } from '../../../core/event.ts';
 import type { Clock } from '../../../core/ports.ts';
@@ -27,6 +28,7 @@ export interface CommandRun {
 
 export interface TestRack {
   readonly rack: SimRack;
+  readonly scenario: RackScenario;
   /** The clock that the rack and every command share. */
   readonly clock: Clock;
   readonly folder: string;
@@ -57,7 +59,7 @@ interface RunOptions {
 }
 
 /** The output folder of the bundling step. */
-const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/bin/demo');
+export const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/bin/demo');
 const program = join(programFolder, 'simulated-rackwright.js');
 
 /**
@@ -75,7 +77,7 @@ export const bmcLogin = { user: 'operator', password: 'not the factory’s' };
  */
 export async function startTestRack(options: {
   /**
-   * Must be unique among racks that run at the same time, across all test files:
+   * From 1 to 254. Racks with the same number take turns, so prefer one that no other test file uses:
    * - 1 to 45 and 200: kill-anywhere
    * - 46 to 60: upgrade
    * - 61 to 69: test/attack/impostor
@@ -118,6 +120,7 @@ export async function startTestRack(options: {
   readonly changeFile?: (rackFile: string) => string;
   /** Gives the machines BMCs, and leaves them powered off. */
   readonly withBmc?: true;
+  readonly isPoweredOff?: true;
   /** The command that starts the CLI instead of this Node, for example on another host of the rack's network. */
   readonly launch?: readonly string[];
 }): Promise<TestRack> {
@@ -154,14 +157,15 @@ export async function startTestRack(options: {
     machines: machines.map((machine) => ({ ...machine, leasedAddress: inSubnet(number, machine.leasedAddress) })),
   });
   const time = options.isRealTime ? realTime : shareTime(options);
-  const rack = await startRack(scenario, time.clock).catch(async (reason: unknown) => {
+  const rack = await startWhenFree(scenario, time.clock).catch(async (reason: unknown) => {
     await time.close();
     throw reason;
   });
-  if (bmc === undefined) rack.powerOn();
+  if (bmc === undefined && !options.isPoweredOff) rack.powerOn();
 
   const testRack: TestRack = {
     rack,
+    scenario,
     clock: time.clock,
     folder,
     ports,
@@ -221,6 +225,18 @@ export async function startTestRack(options: {
     },
   };
   return testRack;
+}
+
+/** Waits while another test's rack has the same addresses. */
+async function startWhenFree(scenario: RackScenario, clock: Clock): Promise<SimRack> {
+  for (;;) {
+    try {
+      return await startRack(scenario, clock);
+    } catch (thrown) {
+      if (((thrown as Error).cause as NodeJS.ErrnoException | undefined)?.code !== 'EADDRINUSE') throw thrown;
+      await setTimeout(250);
+    }
+  }
 }
 
 /** Moves the demo's addresses into this rack's own loopback subnet. */

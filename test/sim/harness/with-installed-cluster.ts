@@ -1,6 +1,5 @@
 import { parse, stringify } from 'yaml';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from './expect-exit.ts';
 import type { TestRack } from './start-test-rack.ts';
 import { withTestRack } from './with-test-rack.ts';
 
@@ -26,10 +25,8 @@ export function withInstalledCluster(
   };
   return withTestRack(
     number,
-    { speed: 60, change: (scenario) => resizeScenario(scenario, all), changeFile },
+    { speed: 60, isInstalled: true, change: (scenario) => resizeScenario(scenario, all), changeFile },
     async (testRack) => {
-      for (const name of stored) await testRack.rack.machine(name).powerOff();
-      expectExit(await testRack.up(), 0);
       await body(testRack, async (name) => {
         const taken = stored.shift() ?? 'none is left';
         const spare = entries.find((one) => one.name === taken);

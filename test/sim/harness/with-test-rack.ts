@@ -1,10 +1,13 @@
 import type { MachineFault, RackScenario } from '../../../simulator/scenario.ts';
+import { startInstalledTestRack } from './start-installed-test-rack.ts';
 import { startTestRack, type TestRack } from './start-test-rack.ts';
 
 const speed = 20;
 
 export type TestRackOptions = Omit<Parameters<typeof startTestRack>[0], 'number' | 'speed'> & {
   readonly speed?: number;
+  /** Starts from an installed cluster; see `startInstalledTestRack`. */
+  readonly isInstalled?: true;
 };
 
 /** Runs a test against a simulated rack, and always closes the rack. `number` is as for `startTestRack`. */
@@ -13,7 +16,7 @@ export async function withTestRack(
   options: TestRackOptions,
   body: (testRack: TestRack) => Promise<void>,
 ): Promise<void> {
-  const testRack = await startTestRack({ number, speed, ...options });
+  const testRack = await (options.isInstalled ? startInstalledTestRack : startTestRack)({ number, speed, ...options });
   try {
     await body(testRack);
   } finally {

@@ -10,11 +10,11 @@ it("the agent takes backups, yields to an operator's command, resumes, and repor
   withTestRack(
     228,
     {
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => `${resizeRackFile(text, size)}\nbackups: { everyHours: 6, keep: { count: 3 } }\n`,
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       const awaited = new Map<string, () => void>();
       const seen = (what: string) => new Promise<void>((resolve) => awaited.set(what, resolve));
       let interrupt = () => undefined as unknown;

@@ -2,7 +2,6 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { expectExit } from '../harness/expect-exit.ts';
 import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 0 };
@@ -10,9 +9,12 @@ const size = { controlPlanes: 3, workers: 0 };
 it('takes an etcd backup from a healthy cluster, and from the last member without quorum', () =>
   withTestRack(
     172,
-    { change: (scenario) => resizeScenario(scenario, size), changeFile: (text) => resizeRackFile(text, size) },
+    {
+      isInstalled: true,
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       const backUp = () => testRack.run(['backup', 'etcd', '--to', 'backups', '--keep', '1'], { isPlain: true });
       const healthy = await backUp();
       expect([healthy.exitCode, healthy.err]).toEqual([

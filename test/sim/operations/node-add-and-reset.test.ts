@@ -3,19 +3,21 @@ import type { MachineDifferences } from '../../../agent/index.ts';
 import { disksWritten } from '../../../core/plan/plan-view.ts';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit, faultsOf } from '../harness/expect-exit.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
+import { startInstalledTestRack } from '../harness/start-installed-test-rack.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import { withTestRack } from '../harness/with-test-rack.ts';
 
 const speed = 20;
 let number = 140;
 
-/** A rack with all machines present, and a rack file that lists only as many as `begin` specifies. */
+/** A rack with all machines present. The rack file and the cluster have only as many as `begin` specifies. */
 async function at(
   all: RackSize,
   begin: RackSize,
   visit: (testRack: TestRack, grow: () => Promise<void>) => Promise<void>,
 ) {
   let whole = '';
-  const testRack = await startTestRack({
+  const testRack = await startInstalledTestRack({
     number: ++number,
     speed,
     change: (scenario) => resizeScenario(scenario, all),
@@ -25,6 +27,7 @@ async function at(
     },
   });
   try {
+    testRack.rack.powerOn();
     await visit(testRack, () => testRack.changeFile(() => whole));
   } finally {
     await testRack.close();
@@ -51,11 +54,17 @@ const succeeded = (run: CommandRun) => {
 };
 
 describe('rackwright node add', () => {
+  it.concurrent('refuses when there is no cluster', () =>
+    withTestRack(
+      109,
+      { changeFile: (text) => resizeRackFile(text, { controlPlanes: 1, workers: 1 }) },
+      async (testRack) => {
+        expectExit(await testRack.run(['node', 'add', 'rack.yaml', '--yes']), 4, 'installer/no-cluster');
+      },
+    ));
+
   it.concurrent('adds control planes one at a time, and workers in parallel', () =>
     at({ controlPlanes: 3, workers: 2 }, { controlPlanes: 1, workers: 1 }, async (testRack, grow) => {
-      const none = await testRack.run(['node', 'add', 'rack.yaml', '--yes']);
-      expectExit(none, 4, 'installer/no-cluster');
-      succeeded(await testRack.up(yes('demo')));
       expect(members(testRack)).toEqual(['cp-1']);
       await grow();
       const added = await testRack.run(['node', 'add', 'rack.yaml', ...yes('demo')]);
@@ -73,7 +82,6 @@ describe('rackwright node add', () => {
 
   it.concurrent('adds a machine from a rack file with pending changes, and leaves the other machines alone', () =>
     at({ controlPlanes: 1, workers: 2 }, { controlPlanes: 1, workers: 1 }, async (testRack, grow) => {
-      succeeded(await testRack.up(yes('demo')));
       const configs = () => testRack.rack.statistics().machines.get('node-1')?.appliedConfigs;
       const before = configs();
       await grow();
@@ -96,7 +104,6 @@ describe('rackwright node add', () => {
 
   it.concurrent('refuses before prompting while an etcd member is down', () =>
     at({ controlPlanes: 3, workers: 1 }, { controlPlanes: 3, workers: 0 }, async (testRack, grow) => {
-      succeeded(await testRack.up(yes('demo')));
       await testRack.rack.machine('cp-3').powerOff();
       await grow();
       const run = await testRack.run(['node', 'add', 'rack.yaml', ...yes('demo')]);
@@ -107,7 +114,6 @@ describe('rackwright node add', () => {
 
   it.concurrent('resumes after a SIGKILL at any point, and writes no disk twice', () =>
     at({ controlPlanes: 3, workers: 1 }, { controlPlanes: 1, workers: 0 }, async (testRack, grow) => {
-      succeeded(await testRack.up(yes('demo')));
       await grow();
       for (const killAfter of [2, 3, 4, 6, 5]) {
         const run = await testRack.run(['node', 'add', 'rack.yaml', ...yes('demo')], { killAfter });
@@ -123,7 +129,6 @@ describe('rackwright node add', () => {
 describe('rackwright reset', () => {
   it.concurrent('removes a control plane and a worker, which can then be added as new machines', () =>
     at({ controlPlanes: 3, workers: 1 }, { controlPlanes: 3, workers: 1 }, async (testRack) => {
-      succeeded(await testRack.up(yes('demo')));
       const unasked = await testRack.run(['reset', 'rack.yaml', 'cp-2', '--yes']);
       expectExit(unasked, 3, 'installer/not-approved');
       expectExit(await testRack.run(['reset', 'rack.yaml', 'cp-9', ...yes('cp-9')]), 4);
@@ -160,7 +165,6 @@ describe('rackwright reset', () => {
 
   it.concurrent('resumes after a SIGKILL at any point', () =>
     at({ controlPlanes: 3, workers: 0 }, { controlPlanes: 3, workers: 0 }, async (testRack) => {
-      succeeded(await testRack.up(yes('demo')));
       for (let killAfter = 2; killAfter < 9; killAfter++) {
         const run = await testRack.run(['reset', 'rack.yaml', 'cp-3', ...yes('cp-3')], { killAfter });
         if (run.signal !== 'SIGKILL') expectExit(run, 0);
@@ -172,7 +176,6 @@ describe('rackwright reset', () => {
 
   it.concurrent('refuses to remove the last etcd member', () =>
     at({ controlPlanes: 1, workers: 0 }, { controlPlanes: 1, workers: 0 }, async (testRack) => {
-      succeeded(await testRack.up(yes('demo')));
       const run = await testRack.run(['reset', 'rack.yaml', 'cp-1', ...yes('cp-1')]);
       expectExit(run, 3, 'installer/quorum-in-danger');
       expect(run.events).not.toContainEqual(expect.objectContaining({ type: 'plan.approved' }));

@@ -13,11 +13,11 @@ const at = (number: number, size: RackSize, visit: (testRack: TestRack) => Promi
     number,
     {
       speed: 40,
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => resizeRackFile(text, size),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       await visit(testRack);
       // The machines run the config that the rack file and the new secrets produce.
       expectExit(await testRack.run(['diff', 'rack.yaml'], { isPlain: true }), 0);

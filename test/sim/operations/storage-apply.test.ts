@@ -24,11 +24,11 @@ it.concurrent('storage apply creates a pool on exactly the data disks, once acro
   withTestRack(
     237,
     {
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => withStorage(resizeRackFile(text, size)),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       const apply = ['storage', 'apply', 'rack.yaml'];
       expectExit(await testRack.run([...apply, '--yes']), 4, 'agent/no-linstor');
       await startLinstor((await testRack.file('demo.kubeconfig')).text);
@@ -99,11 +99,11 @@ it.concurrent('node remove evacuates replicas first and only once, refuses if th
     248,
     {
       speed: 40,
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, three),
       changeFile: (text) => withStorage(resizeRackFile(text, three), oneEach),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       await startLinstor((await testRack.file('demo.kubeconfig')).text);
       expectExit(await testRack.run(['storage', 'wipe', 'rack.yaml', '--yes', '--confirm', 'node-2']), 0);
       expectExit(await testRack.run(['storage', 'apply', 'rack.yaml', '--yes']), 0);

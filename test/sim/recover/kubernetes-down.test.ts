@@ -17,11 +17,11 @@ const at = (number: number, visit: (testRack: TestRack) => Promise<void>, change
   withTestRack(
     number,
     {
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => change(resizeRackFile(text, size)),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       await testRack.rack.setKubernetes('down');
       await visit(testRack);
     },

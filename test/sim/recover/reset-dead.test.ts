@@ -1,19 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
+import { startInstalledTestRack } from '../harness/start-installed-test-rack.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 
 async function at(number: number, visit: (testRack: TestRack) => Promise<void>): Promise<void> {
-  const testRack = await startTestRack({
+  const testRack = await startInstalledTestRack({
     number,
     speed: 60,
     change: (scenario) => resizeScenario(scenario, size),
     changeFile: (text) => resizeRackFile(text, size),
   });
   try {
-    const up = await testRack.up();
-    expect({ exitCode: up.exitCode, err: up.err, faults: faultsOf(up) }).toEqual({ exitCode: 0, err: '', faults: [] });
     await visit(testRack);
   } finally {
     await testRack.close();

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import type { MachineDifferences } from '../../../agent/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { editConfig } from '../harness/edit-config.ts';
-import { expectExit } from '../harness/expect-exit.ts';
 import { type TestRack } from '../harness/start-test-rack.ts';
 import { withTestRack } from '../harness/with-test-rack.ts';
 
@@ -19,11 +18,11 @@ it('shows the drift between each machine and the rack file, and which side chang
   withTestRack(
     215,
     {
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => resizeRackFile(text, size),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       const journal = await testRack.journal();
       expect((await diff(testRack)).exitCode).toBe(0);
 

@@ -74,8 +74,7 @@ describe('rackwright upgrade, killed after journal records and after each instal
         change: (scenario: Parameters<typeof resizeScenario>[0]) => resizeScenario(scenario, size),
         changeFile: (text: string) => resizeRackFile(text, size),
       };
-      await withTestRack(number, options, async (testRack) => {
-        expectExit(await testRack.up(), 0);
+      await withTestRack(number, { ...options, isInstalled: true }, async (testRack) => {
         await withKube(testRack, (kube) =>
           kube.change({ apiVersion: 'v1', kind: 'Node', metadata: { name: theirs }, spec: { unschedulable: true } }),
         );

@@ -12,11 +12,11 @@ it('other operators can pause, abort, plan and finish an upgrade and lock a mach
   withTestRack(
     219,
     {
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
       const runCommand = async (...argv: string[]) =>
         expect((await testRack.run([...argv, 'rack.yaml'], { isPlain: true })).exitCode).toBe(0);

@@ -11,9 +11,12 @@ const at = (number: number, workers: number, visit: (testRack: TestRack) => Prom
   const size = { controlPlanes: 1, workers };
   return withTestRack(
     number,
-    { change: (scenario) => resizeScenario(scenario, size), changeFile: (text) => resizeRackFile(text, size) },
+    {
+      isInstalled: true,
+      change: (scenario) => resizeScenario(scenario, size),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       await visit(testRack);
     },
   );

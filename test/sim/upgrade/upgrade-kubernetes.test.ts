@@ -24,9 +24,13 @@ async function releases(kube: KubeClient): Promise<readonly string[]> {
 it('upgrades Kubernetes to the next minor one component and one machine at a time, even if the command is killed', () =>
   withTestRack(
     89,
-    { speed: 60, change: (rack) => resizeScenario(rack, size), changeFile: (text) => resizeRackFile(text, size) },
+    {
+      speed: 60,
+      isInstalled: true,
+      change: (rack) => resizeScenario(rack, size),
+      changeFile: (text) => resizeRackFile(text, size),
+    },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
       const dns = {
         ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'coredns', namespace: 'kube-system' } },

@@ -29,11 +29,11 @@ it('upgrades the oldest Talos to the newest through intermediate minors, with a 
     245,
     {
       speed: 60,
+      isInstalled: true,
       change: (scenario) => resizeScenario(scenario, size),
       changeFile: (text) => resizeRackFile(text, size),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       const upgrade = ['upgrade', 'rack.yaml', '--yes', '--outage', 'nobody works on Sundays'];
 
       await wants(testRack, 'v1.13.9');

@@ -16,6 +16,7 @@ const at = (
   withTestRack(
     number,
     {
+      isInstalled: true,
       change: (scenario) => {
         const sized = resizeScenario(scenario, size);
         const machines = sized.machines.map((one) => (size.isGrub ? { ...one, bootLoader: 'grub' as const } : one));
@@ -25,7 +26,6 @@ const at = (
       changeFile: (text) => resizeRackFile(text, size),
     },
     async (testRack) => {
-      expectExit(await testRack.up(), 0);
       await testRack.changeFile((text) => text.replace(size.talosVersion, 'v1.13.9'));
       await visit(testRack);
     },

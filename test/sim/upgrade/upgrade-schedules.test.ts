@@ -4,7 +4,7 @@ import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { MachineFault } from '../../../simulator/scenario.ts';
-import { describeRun, expectExit, faultsOf } from '../harness/expect-exit.ts';
+import { describeRun, faultsOf } from '../harness/expect-exit.ts';
 import { isExhaustive, sampleOne } from '../harness/sampling.ts';
 import { secondComputerWithKeys } from '../harness/second-computer.ts';
 import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
@@ -128,8 +128,7 @@ async function live(schedule: Schedule, number: number): Promise<Readonly<Record
     changeFile: (text: string) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   };
   const written: Record<string, number> = {};
-  await withTestRack(number, options, async (testRack) => {
-    expectExit(await testRack.up(), 0);
+  await withTestRack(number, { ...options, isInstalled: true }, async (testRack) => {
     await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
     if (stuckOn !== undefined) await keepPodOn(testRack, stuckOn);
     const second = isTwo ? runOnce(testRack, await secondComputerWithKeys(testRack), schedule) : undefined;

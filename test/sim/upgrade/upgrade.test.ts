@@ -8,7 +8,8 @@ import type { RackScenario } from '../../../simulator/scenario.ts';
 import { linstorAnswer } from '../../recorded/recorded-storage.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { secondComputerWithKeys } from '../harness/second-computer.ts';
-import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
+import { startInstalledTestRack } from '../harness/start-installed-test-rack.ts';
+import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
 import { withFault } from '../harness/with-test-rack.ts';
 
 let number = 45;
@@ -19,14 +20,13 @@ async function at(
   visit: (testRack: TestRack) => Promise<void>,
   more: (scenario: RackScenario) => RackScenario = (same) => same,
 ) {
-  const testRack = await startTestRack({
+  const testRack = await startInstalledTestRack({
     number: ++number,
     speed: 20,
     change: (scenario) => more(resizeScenario(scenario, size)),
     changeFile: (text) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   });
   try {
-    expectExit(await testRack.up(), 0);
     await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
     await visit(testRack);
   } finally {
