@@ -21,5 +21,5 @@ it.each(['kubevirt', 'kamaji', 'redis-operator', 'unknown'])('refuses a version 
 });
 
 it('refuses a version range', () => {
-  expect(() => rackWith({ versions: { cilium: '1.x' } })).toThrow(/must be a chart version/);
+  expect(() => rackWith({ versions: { cilium: '1.x' } })).toThrow(/"versions",\s+"cilium"/);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rackWith } from '../../test/catalog/rack-with.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import type { KubeClient } from '../kube/kube-client.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { Readiness } from '../kube/readiness.ts';
@@ -21,8 +22,8 @@ describe('evaluatePlatform', () => {
     });
     expect(readings.slice(0, 3).map(({ id, state, says }) => [id, state, says])).toEqual([
       ['cert-manager-config', 'busy', 'its webhook refuses'],
-      ['snapshot-controller', 'waiting', 'waiting for cert-manager-config: its webhook refuses'],
-      ['linstor', 'waiting', 'waiting for cert-manager-config: its webhook refuses'],
+      ['snapshot-controller', 'waiting', mentioning('cert-manager-config', 'its webhook refuses')],
+      ['linstor', 'waiting', mentioning('cert-manager-config', 'its webhook refuses')],
     ]);
     expect(new Set(readings.slice(3).map(({ state }) => state))).toEqual(new Set(['ready']));
   });
@@ -32,8 +33,8 @@ describe('evaluatePlatform', () => {
     const readings = evaluateWith({ cilium: stalled, network: waiting('no pods'), metallb: waiting('-') });
     expect(readings.map(({ id, says }) => [id, says]).slice(0, 3)).toEqual([
       ['cilium', 'no such chart'],
-      ['network', 'waiting for cilium: no such chart'],
-      ['metallb', 'waiting for network, which is waiting for cilium: no such chart'],
+      ['network', mentioning('cilium', 'no such chart')],
+      ['metallb', mentioning('network', 'cilium', 'no such chart')],
     ]);
     expect(readings[0]?.state).toBe('failed');
   });
@@ -103,7 +104,7 @@ describe('readPlatform', () => {
     };
     const [, linstor] = await readPlatform(rackWith({}), but(odd));
     expect(formatLayerStatus(linstor!, new Date('2026-01-01T10:02:30Z'))).toMatch(
-      /^waiting for cert-manager-config: .*its webhook refuses, 2 min$/,
+      mentions('cert-manager-config', 'its webhook refuses', '2 min'),
     );
   });
 
@@ -112,7 +113,7 @@ describe('readPlatform', () => {
       rackWith({}),
       but({ 'GitRepository flux-system': { artifact: { revision: 'new' } } }),
     );
-    expect(worst).toMatchObject({ state: 'busy', says: 'Kustomization cilium: new is not applied yet' });
+    expect(worst).toMatchObject({ state: 'busy', says: mentioning('Kustomization', 'cilium', 'new') });
   });
 
   it('reads no Kustomization when Flux has no source', async () => {

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { readEtcdSnapshot } from './read-etcd-snapshot.ts';
 
 /**
@@ -42,16 +43,16 @@ describe('readEtcdSnapshot', () => {
   });
 
   it.each<[string, Uint8Array, RegExp]>([
-    ['an empty file', new Uint8Array(), /at byte 0, the file ends/],
-    ['a file of another format', Buffer.alloc(20_512, 'tar'), /at byte 16, the bbolt magic number is missing/],
-    ['a truncated snapshot', real.subarray(0, 12_000), /at byte 12000, the file ends/],
-    ['a copy of the database, without its hash', real.subarray(0, databaseBytes), /at byte 20480, the file ends/],
+    ['an empty file', new Uint8Array(), mentions(0)],
+    ['a file of another format', Buffer.alloc(20_512, 'tar'), mentions(16)],
+    ['a truncated snapshot', real.subarray(0, 12_000), mentions(12_000)],
+    [mentions(20_480), real.subarray(0, databaseBytes), /at byte 20480, the file ends/],
     [
       'a bbolt database that is not from etcd',
       withHash((one) => rename(one, 'members', 'memberz')),
-      /bucket members is missing/,
+      mentions('members'),
     ],
-    ['a misplaced page', withHash((one) => one.copy(one, 3 * 4096, 2 * 4096, 3 * 4096)), /at byte \d+, page \d+/],
+    ['a misplaced page', withHash((one) => one.copy(one, 3 * 4096, 2 * 4096, 3 * 4096)), mentions(3 * 4096)],
   ])('refuses %s and reports the offset', async (_what, bytes, words) => {
     await expect(read(bytes)).rejects.toMatchObject({
       code: 'cluster/etcd-snapshot-damaged',

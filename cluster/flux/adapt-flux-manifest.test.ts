@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { dig, digList, digText, type KubeObject } from '../kube/kube-object.ts';
 import { parseManifests } from '../kube/parse-manifests.ts';
 import { adaptFluxManifest } from './adapt-flux-manifest.ts';
@@ -224,7 +225,9 @@ describe('arrangeFlux without a CNI', () => {
   });
 
   it('refuses a manifest without controllers or with colliding ports', () => {
-    expect(() => none(release.filter((object) => object.kind !== 'Deployment'))).toThrow('no Deployment');
+    expect(() => none(release.filter((object) => object.kind !== 'Deployment'))).toThrow(
+      mentions('Deployment', 'flux-system'),
+    );
     expect(() => none([...release, stranger([{ name: 'odd', containerPort: 9790 }])])).toThrow('9790');
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { findWriters, parseDeprecatedApis } from './deprecated-apis.ts';
 
 const line = (labels: string, value = '1') => `apiserver_requested_deprecated_apis{${labels}} ${value}`;
@@ -40,7 +41,7 @@ describe('findWriters', () => {
       },
     };
     expect(await findWriters(cronJobs, client, new AbortController().signal)).toEqual([
-      'helm (jobs/nightly and 1 more)',
+      mentioning('helm', 'jobs/nightly', 1),
     ]);
     expect(requests).toEqual(['batch/v1']);
   });

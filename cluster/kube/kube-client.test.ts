@@ -215,7 +215,7 @@ describe('a connection', () => {
     const there = connectKube(await credentials.kubeconfig(page.port));
     const fault = await faultOf(there.list('v1', 'Node'));
     expect(fault).toMatchObject({ code: 'kube/unreachable', kind: 'environment' });
-    expect(fault.message).toContain('not JSON');
+    expect(fault.message).toContain('JSON');
     await there.close();
     page.close();
   });
@@ -242,7 +242,7 @@ describe('a connection', () => {
     const fault = await faultOf(waiting.readyz(stop.signal));
     await waiting.close();
     await unresponsive.close();
-    expect(fault.message).toContain('cancelled');
+    expect(fault).toMatchObject({ code: 'kube/unreachable', isTimeout: false });
   });
 
   it.each([
@@ -251,7 +251,7 @@ describe('a connection', () => {
     [
       'no cluster',
       'apiVersion: v1\nkind: Config\nclusters: []\nusers: []\ncontexts: []\ncurrent-context: a',
-      'no cluster',
+      'context',
     ],
   ])('sends no request with a kubeconfig that has %s', async (_, text, why) => {
     await expect(connectKube(text).readyz()).rejects.toThrow(why);

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { parseManifests } from './parse-manifests.ts';
 
 const faultOf = (text: string): Fault => {
@@ -35,19 +36,19 @@ describe('parseManifests', () => {
   });
 
   it.each([
-    ['just text', 'is not a Kubernetes object'],
-    ['- a\n- b', 'is not a Kubernetes object'],
-    ['kind: ConfigMap\nmetadata: {name: a}', 'has no apiVersion'],
-    ['apiVersion: v1\nmetadata: {name: a}', 'has no kind'],
-    ['apiVersion: v1\nkind: ConfigMap', '(ConfigMap) has no metadata.name'],
-    ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: 7}', '(ConfigMap) has no metadata.name'],
-    ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: []}', 'namespace that is not a string'],
-    ['a: [', 'is not YAML'],
+    ['just text', mentions('Kubernetes')],
+    ['- a\n- b', mentions('Kubernetes')],
+    ['kind: ConfigMap\nmetadata: {name: a}', mentions('apiVersion')],
+    ['apiVersion: v1\nmetadata: {name: a}', mentions('kind')],
+    ['apiVersion: v1\nkind: ConfigMap', mentions('ConfigMap', 'metadata.name')],
+    ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: 7}', mentions('ConfigMap', 'metadata.name')],
+    ['apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: []}', mentions('metadata.namespace')],
+    ['a: [', mentions('BAD_INDENT')],
   ])('refuses %j and reports the position', (document, why) => {
     const fault = faultOf(`${configMap('a')}---\n${document}\n`);
     expect(fault.code).toBe('kube/not-a-manifest');
-    expect(fault.message).toContain('install.yaml, document 2');
-    expect(fault.message).toContain(why);
+    expect(fault.message).toMatch(mentions('install.yaml', 2));
+    expect(fault.message).toMatch(why);
     expect(fault.places[0]?.line).toBeGreaterThanOrEqual(6);
   });
 

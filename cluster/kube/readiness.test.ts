@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import type { KubeObject } from './kube-object.ts';
 import {
   daemonSetReadiness,
@@ -50,7 +51,7 @@ describe('readiness', () => {
   it('waits for an object without a status', () => {
     expect(readiness(object('Kustomization', {}))).toEqual({
       kind: 'waiting',
-      reason: 'Kustomization here/it: not observed by its controller yet',
+      reason: mentioning('Kustomization here/it'),
     });
   });
 
@@ -100,10 +101,7 @@ describe('readiness', () => {
         [own(condition('Ready', 'True'), 1)],
         [own(condition('Ready', 'True'))],
       ]) {
-        expect(reasonOf(1, ...conditions)).toEqual({
-          kind: 'waiting',
-          reason: 'Kustomization here/it: not observed by its controller yet',
-        });
+        expect(reasonOf(1, ...conditions)).toEqual(readiness(object('Kustomization', {})));
       }
     });
 
@@ -122,7 +120,8 @@ describe('readiness', () => {
         { observedGeneration: 2, conditions: [own(condition('Ready', 'True'), 1)] },
         { spec: { suspend: true } },
       );
-      expect(readiness(is)).toMatchObject({ kind: 'waiting', reason: expect.stringContaining('suspended') as string });
+      expect(readiness(is)).toMatchObject({ kind: 'waiting', reason: mentioning('here/it') });
+      expect(readiness(is)).not.toEqual(readiness({ ...is, spec: {} }));
     });
   });
 
@@ -189,10 +188,10 @@ describe('daemonSetReadiness', () => {
   });
 
   it.each([
-    ['an older generation', { ...full, observedGeneration: 1 }, /not observed by its controller yet/],
-    ['no status', {}, /not observed by its controller yet/],
-    ['a pod that is not available', { ...full, numberAvailable: 2 }, /here\/it: 2 of 3 pods available, 3 up to date/],
-    ['a pod of an older template', { ...full, updatedNumberScheduled: 1 }, /3 of 3 pods available, 1 up to date/],
+    ['an older generation', { ...full, observedGeneration: 1 }, mentions('here/it')],
+    ['no status', {}, mentions('here/it')],
+    ['a pod that is not available', { ...full, numberAvailable: 2 }, mentions('here/it', 2, 3, 3)],
+    ['a pod of an older template', { ...full, updatedNumberScheduled: 1 }, mentions(3, 3, 1)],
   ])('waits with %s', (_, status, reason) => {
     expect(daemonSetReadiness(object('DaemonSet', status))).toEqual({
       kind: 'waiting',

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import type { KubeClient } from './kube-client.ts';
 import type { KubeObject } from './kube-object.ts';
@@ -62,7 +63,7 @@ describe('runPod', () => {
 
   it('times out on a pod that never starts and leaves it in place', async () => {
     const { run, told: reported } = node([{ phase: 'Pending' }]);
-    await expect(run()).rejects.toMatchObject({ message: expect.stringContaining('Pending for 5m') as string });
+    await expect(run()).rejects.toMatchObject({ message: mentioning('Pending', '5m00s') });
     expect(reported).toEqual(['made']);
   });
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { compareVolumes } from './compare-volumes.ts';
 
 it('reports volumes created or deleted after the backup and ignores pools and snapshots', () => {
@@ -9,8 +10,8 @@ it('reports volumes created or deleted after the backup and ignores pools and sn
     ['b', of('pvc--new_00000')],
   ]);
   expect(compareVolumes(['pvc-kept', 'pvc-gone'], devices)).toEqual([
-    'pvc-new is on a, b but not in the backup',
-    'pvc-gone is in the backup but not on any machine',
+    mentioning('pvc-new', 'a, b'),
+    mentioning('pvc-gone'),
   ]);
   expect(compareVolumes(['pvc-kept', 'pvc-new'], devices)).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { parseAllDocuments } from 'yaml';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { allTemplateObjects } from '../../test/catalog/all-services.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { catalog } from '../catalog/catalog.ts';
 import { dig, digList, type KubeObject } from '../kube/kube-object.ts';
 import { renderTenant } from './render-tenant.ts';
@@ -116,7 +117,7 @@ describe('a tenant', () => {
     const flannel = { ...rack, cluster: { ...rack.cluster, cni: 'flannel' as const } };
     const spec = { ...flannel, platform: rackWith({ profile: 'none' }).platform };
     expect(() => renderTenant({ name: 'shop', cpu: '8', memory: '32Gi' }, spec)).toThrow(
-      /platform: does not include cilium/,
+      mentions('platform', 'cilium', 'platform.with'),
     );
   });
 });

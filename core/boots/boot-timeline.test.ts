@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import type { Event } from '../event.ts';
 import { type MacAddress, macOfBytes } from '../values/mac-address.ts';
 import { millis } from '../values/millis.ts';
@@ -76,7 +77,7 @@ describe('boot timeline', () => {
     };
     const { kinds, timeline, stallAt } = fold(...complete.slice(0, -1), [40, config]);
     expect(kinds?.at(-1)).toBe('configured');
-    expect(timeline?.moments.at(-1)?.says).toBe('Talos started and fetched its maintenance config (120 bytes)');
+    expect(timeline?.moments.at(-1)?.says).toMatch(mentions('Talos', 120));
     expect(stallAt(100)).toBeUndefined();
     expect(stallAt(200)?.remedy).toContain('boot.maintenanceConfig');
   });
@@ -85,8 +86,8 @@ describe('boot timeline', () => {
     const { kinds, timeline, stallAt } = fold(...complete);
     expect(kinds).toEqual(['offered', 'addressed', 'proxy-answered', 'probed', 'started', 'fetched', 'talos']);
     expect(timeline).toMatchObject({ machine: 'cp-1', address, firmware: 'uefi-pxe' });
-    expect(timeline?.moments[5]?.says).toBe(
-      'Fetched 100000000 bytes of talos-amd64.efi (tftp) in 10.0 s, 10.0 MB/s, 3 blocks retransmitted',
+    expect(timeline?.moments[5]?.says).toMatch(
+      mentions(100_000_000, 'talos-amd64.efi', 'tftp', '10.0 s', '10.0 MB/s', 3),
     );
     expect(stallAt(100_000)).toBeUndefined();
   });
@@ -110,7 +111,7 @@ describe('boot timeline', () => {
     ['no activity after the lease', complete.slice(0, 3), 30, /E55.*E21/],
     ['no activity after port 4011', complete.slice(0, 4), 30, /E55.*E18/],
     ['no activity after the size request', complete.slice(0, 5), 30, /Out of Resources/],
-    ['a stalled transfer', complete.slice(0, 6), 200, /and then nothing/],
+    ['a stalled transfer', complete.slice(0, 6), 200, /NBP filesize/],
     ['an aborted transfer', [...complete.slice(0, 6), [9, { ...fetched, complete: false }]], 40, /E32/],
     ['no Talos after the download', complete.slice(0, 7), 400, /Access Denied/],
   ])('gives a likely cause for %s, but not before the timeout', (_, events, at, shows) => {

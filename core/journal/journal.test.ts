@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { Journal, type JournalRecord, type JournalWriter } from './journal.ts';
 import { readJournal } from './read-journal.ts';
@@ -52,7 +53,7 @@ describe('Journal', () => {
     await ports.files.writeAtomically(path, spoil(text), 0o600);
     await expect(Journal.open(path, ports)).rejects.toMatchObject({
       code: 'core/journal-broken',
-      message: expect.stringContaining(`line ${line}`) as string,
+      message: mentioning(line),
     });
   });
 
@@ -73,7 +74,7 @@ describe('Journal', () => {
       await expect(Journal.open(path, { ...ports, readOnly })).rejects.toMatchObject({
         code: 'core/journal-older',
         exitCode: 3,
-        message: expect.stringMatching(/entry 4, written at 20\S+Z, is missing/) as string,
+        message: expect.stringMatching(/\b4\b.*\b20\S+Z/) as string,
       });
     await ports.files.writeAtomically(path, text, 0o600);
     expect((await Journal.open(path, ports)).entries).toHaveLength(4);

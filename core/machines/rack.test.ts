@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { parseMac } from '../values/mac-address.ts';
 import { identityOf } from './identity.ts';
 import { inMaintenance } from './in-maintenance.fixture.ts';
@@ -88,7 +89,7 @@ describe('machine identity', () => {
       expect(machine.conflicts).toBeUndefined();
       expect(identityOf(machine, rack)).toMatchObject({
         kind: 'macs',
-        because: expect.stringContaining('is also reported by') as string,
+        because: mentioning('4c4c4544-0051-3010-8051-aaaaaaaaaaaa', '52:54:00:00:00'),
       });
     }
     expect(machinesWithUuid(rack, uuid('a'))).toHaveLength(2);

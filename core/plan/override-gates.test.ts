@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { evaluateGates, type Gate, wait } from './gate.ts';
 import { ensureOverridable, overrideGates } from './override-gates.ts';
 import { type Step, todo } from './step.ts';
@@ -26,8 +27,10 @@ describe('gate override', () => {
 
   it('has no effect on a final gate and is rejected before the run starts', async () => {
     const overrides = new Map([['etcd', 'I know better']]);
-    expect(() => ensureOverridable([step], overrides)).toThrow('--override etcd: this gate cannot be overridden');
-    expect(() => ensureOverridable([step], new Map([['typo', 'x']]))).toThrow('no such gate');
+    const refusal = (gate: string) =>
+      expect.objectContaining({ code: 'core/gate-not-overridden', message: mentioning(gate) });
+    expect(() => ensureOverridable([step], overrides)).toThrow(refusal('etcd'));
+    expect(() => ensureOverridable([step], new Map([['typo', 'x']]))).toThrow(refusal('typo'));
     const [, etcd] = overrideGates([step], overrides)[0]?.gates ?? [];
     expect(await evaluateGates([etcd!], undefined, signal)).toMatchObject({ kind: 'wait' });
   });

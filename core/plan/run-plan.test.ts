@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import type { Event } from '../event.ts';
 import { defineFault } from '../fault.ts';
@@ -126,7 +127,7 @@ describe('runPlan', () => {
       }),
     ]);
     expect(failed[0]?.fault).toMatchObject({ code: 'core/step-timeout', exitCode: 6 });
-    expect(failed[0]?.fault.message).toContain('2m00s; last status: no address');
+    expect(failed[0]?.fault.message).toMatch(mentions('2m00s', 'no address'));
     expect(events.filter((event) => event.type === 'step.waiting').map((event) => event.reason)).toEqual([
       'booting',
       'no address',

@@ -29,9 +29,9 @@ describe('faultFromResponse', () => {
   });
 
   it('reports an unknown kind from a plain-text 404 or a Status without a name', () => {
-    const unknown = 'the server does not have this resource type';
-    expect(faultFromResponse(request, 404, { message: '404 page not found\n' }).message).toContain(unknown);
-    expect(faultFromResponse(request, 404, status('NotFound')).message).toContain(unknown);
+    const unknown = faultFromResponse(request, 404, { message: '404 page not found\n' }).message;
+    expect(faultFromResponse(request, 404, status('NotFound')).message).toBe(unknown);
+    expect(unknown).not.toMatch(/404 page|because/);
     const ofNamespace = { ...status('NotFound'), details: { name: 'nowhere', kind: 'namespaces' } };
     expect(faultFromResponse(request, 404, ofNamespace).message).toContain('NotFound: because');
   });
