@@ -50,6 +50,7 @@ import { addRollbackCommand } from './commands/upgrade/rollback-command.ts';
 import { addUpgradeCommand } from './commands/upgrade/upgrade-command.ts';
 import { addVersionCommand } from './commands/version-command.ts';
 import type { AddCommand, Cli } from './session/cli.ts';
+import { talosconfigCommands, withTalosconfigOptions } from './session/talosconfig-options.ts';
 import { timeoutOption } from './session/timeout-option.ts';
 
 /** The function that registers each command, by help heading and command name. */
@@ -146,6 +147,7 @@ export function createProgram(cli: Cli, version: string, word = ''): Command {
   if (typed === undefined) addAll(program, cli);
   else typed(program, cli);
   for (const { command, path } of leafCommands(program)) {
+    if (talosconfigCommands.has(path)) withTalosconfigOptions(command);
     command
       .option('-q, --quiet', 'print only errors and requested data')
       .option('-v, --verbose', 'print every event and the underlying causes of errors')

@@ -28,7 +28,7 @@ export {
   type TalosService,
   type TalosVersion,
 } from './client/talos-client.ts';
-export { TalosPool } from './client/talos-pool.ts';
+export { type EndpointsFor, TalosPool } from './client/talos-pool.ts';
 export { type BuiltInComponents } from './config/documents/built-in-components.ts';
 export { canReportConnectivity } from './config/documents/connectivity-probe.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';
@@ -64,6 +64,7 @@ export { parseKubeconfig } from './keys/client-files/parse-kubeconfig.ts';
 export { parseTalosconfig, type Talosconfig } from './keys/client-files/parse-talosconfig.ts';
 export { createAdminKubeconfig } from './keys/client-files/render-kubeconfig.ts';
 export { renderTalosconfig } from './keys/client-files/render-talosconfig.ts';
+export { loginOf, parseEndpoint, type TalosLogin } from './keys/client-files/talos-login.ts';
 export { type TalosRole, talosRoles } from './keys/client-files/talos-roles.ts';
 export { type CaCertificates, checkSecrets, readCertificate } from './keys/secrets/check-secrets.ts';
 export { createClusterCa, createSecrets } from './keys/secrets/create-secrets.ts';
@@ -100,7 +101,7 @@ export { type Schematic } from './schematic/schematic.ts';
 export { renderSchematic, schematicId } from './schematic/schematic-id.ts';
 export { validateConfig } from './validate/validate-config.ts';
 export type { CallOptions } from './wire/call-deadline.ts';
-export type { TalosTarget } from './wire/open-channel.ts';
+export type { HostPort, TalosTarget } from './wire/open-channel.ts';
 export { pinTalos } from './wire/pin-talos.ts';
 export { probeTalosMode } from './wire/probe-talos-mode.ts';
 export { talosUnreachable } from './wire/talos-faults.ts';

@@ -2,16 +2,16 @@ import { dirname } from 'node:path';
 import { faultFrom, viewOf } from '../../core/fault.ts';
 import type { Clock, Files, LargeFiles, Random } from '../../core/ports.ts';
 import type { OnProgress } from '../../core/progress.ts';
-import { apiEndpoint } from '../../core/rack-spec/rack-network.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { checkCertificates } from '../../rack/access/check-certificates.ts';
 import { clusterAccess } from '../../rack/access/cluster-access.ts';
-import { caNames, trustingBoth } from '../../rack/memory/secrets/ca-rotation.ts';
+import { rackPool } from '../../rack/access/rack-pool.ts';
+import { requireRole, rolesFor } from '../../rack/access/require-role.ts';
+import { temporaryKubeconfig } from '../../rack/access/temporary-kubeconfig.ts';
+import { caNames } from '../../rack/memory/secrets/ca-rotation.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
-import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
-import { createAdminKubeconfig, TalosPool } from '../../talos/index.ts';
 import { type ClusterFacts, responseOf } from './cluster-facts.ts';
 import { evaluateStatus } from './evaluate-status.ts';
 import { type CommandPaths, nextCommands } from './next-commands.ts';
@@ -48,19 +48,14 @@ export async function checkStatus(
   },
   onProgress?: OnProgress,
 ): Promise<readonly StatusLine[]> {
-  const opened = await secrets.read();
-  if (opened === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
-  const endpoint = apiEndpoint(spec);
-  const rotation = await secrets.rotation();
-  const kubeconfig = await createAdminKubeconfig(
-    trustingBoth(opened, rotation),
-    { cluster: spec.name, endpoint, hours: 1 },
-    ports,
-  );
+  await requireRole(secrets, { rack: spec.name, purpose: 'Reading the status', roles: rolesFor.read });
+  const rotation = secrets.login() === undefined ? await secrets.rotation() : undefined;
   // Only control planes are queried more than once.
-  const pool = new TalosPool(16);
-  // Use a temporary kubeconfig issued from the secrets: the one next to the rack file may be missing or expired.
-  const cluster = clusterAccess({ spec, secrets, accessFiles, files: { readText: async () => kubeconfig }, pool });
+  const pool = rackPool(spec, secrets, { maxIdle: 16 });
+  const issue = temporaryKubeconfig(spec, secrets, ports);
+  // A temporary kubeconfig comes first: the one next to the rack file may be missing or expired.
+  const files = { readText: async (path: string) => (await issue()) ?? ports.files.readText(path) };
+  const cluster = clusterAccess({ spec, secrets, accessFiles, files, pool });
   const memory = await readJournalFacts(journalPath, spec, ports);
   const [answers, keys, backups, workingPid] = await Promise.all([
     readClusterFacts({ spec, cluster, removed: responseOf(memory)?.removed, onProgress }, ports.clock),

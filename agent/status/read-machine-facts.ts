@@ -53,7 +53,9 @@ async function readStageOf({ address }: MachineSpec, client: TalosClient, signal
     return await readStage(client, { signal });
   } catch (thrown) {
     const isForeign = thrown instanceof Fault && thrown.code === 'talos/foreign-certificate';
-    if (!isForeign || (await probeTalosMode({ address }, { signal })) !== 'maintenance') throw thrown;
+    // The probe cannot be proxied, so its failure says nothing.
+    const mode = isForeign ? await probeTalosMode({ address }, { signal }).catch(() => undefined) : undefined;
+    if (mode !== 'maintenance') throw thrown;
     return { stage: 'maintenance', isReady: false, unmetConditions: [], version: '' };
   }
 }

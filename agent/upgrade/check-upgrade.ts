@@ -15,7 +15,9 @@ import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../../rack/access/cluster-access.ts';
 import { clusterLock } from '../../rack/access/cluster-lock.ts';
+import { rackPool } from '../../rack/access/rack-pool.ts';
 import { ReadCache } from '../../rack/access/read-cache.ts';
+import { requireRole, rolesFor } from '../../rack/access/require-role.ts';
 import { temporaryKubeconfig } from '../../rack/access/temporary-kubeconfig.ts';
 import { inventoryPath } from '../../rack/machines/inventory/inventory-path.ts';
 import { openInventory } from '../../rack/machines/inventory/open-inventory.ts';
@@ -24,8 +26,7 @@ import { type FindMachine, machineFinder } from '../../rack/machines/matching/fi
 import { queryLimit } from '../../rack/machines/query-each.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
-import { noSecrets } from '../../rack/memory/secrets/secrets-faults.ts';
-import { readBootEntries, TalosPool } from '../../talos/index.ts';
+import { readBootEntries } from '../../talos/index.ts';
 import { apiAvailabilityGates } from '../disruption/gates/api-availability-gate.ts';
 import { strictDisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
 import { type ShutdownGateDeps, type ShutdownState, shutdownGates } from '../disruption/gates/shutdown-gates.ts';
@@ -52,13 +53,13 @@ export async function checkUpgrade(
   { spec, secrets, accessFiles, stateDirectory }: UpgradeCheck,
   ports: { readonly files: Files; readonly clock: Clock; readonly random: Random },
 ): Promise<readonly GateResult[]> {
-  if ((await secrets.keys()) === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
+  await requireRole(secrets, { rack: spec.name, purpose: 'Evaluating the upgrade gates', roles: rolesFor.admin });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
   const memory = rackMemory(journal);
   const machines = spec.machines.filter(({ name }) => !memory.hasCluster() || memory.installOf(name).wasStarted);
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
-  const pool = new TalosPool();
+  const pool = rackPool(spec, secrets);
   const read = readTalos(secrets, { pool, known: facts });
   const [findNow, limit] = [machineFinder({ spec, rack: () => rack, look: read }), pLimit(queryLimit)];
   const find: FindMachine = (entry, signal) => limit(findNow, entry, signal);

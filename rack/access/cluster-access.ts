@@ -2,11 +2,12 @@ import type { KubeClient } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Files } from '../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type TalosClient, TalosPool } from '../../talos/index.ts';
+import type { TalosClient, TalosPool } from '../../talos/index.ts';
 import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 import type { AccessFiles } from './access-files.ts';
 import { type EtcdCluster, queryEtcdCluster } from './etcd-cluster.ts';
 import { KubeClients } from './kube-clients.ts';
+import { rackPool } from './rack-pool.ts';
 import type { TemporaryKubeconfig } from './temporary-kubeconfig.ts';
 
 /** Connects to the cluster with the kubeconfig that an earlier step wrote. */
@@ -40,9 +41,10 @@ const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {
 
 export const noKeys = defineFault<{ path: string }>('installer/no-keys', {
   kind: 'environment',
-  title: ({ path }) => `Cluster secrets ${path} do not exist yet`,
+  title: ({ path }) => `Cluster secrets ${path} do not exist`,
   state: () => 'Nothing was sent to the machine.',
-  remedy: () => 'Run the same command again: its first step generates them.',
+  remedy: () =>
+    'For an existing cluster, import them with rackwright secrets import. For a new one, rackwright up generates them.',
 });
 
 /** Connections are reused between calls, and close by themselves when they are idle. */
@@ -52,7 +54,7 @@ export function clusterAccess({
   accessFiles,
   files,
   fallback,
-  pool = new TalosPool(),
+  pool = rackPool(spec, secrets),
 }: {
   readonly spec: RackSpec;
   readonly secrets: ClusterSecrets;

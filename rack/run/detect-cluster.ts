@@ -46,7 +46,7 @@ export async function detectCluster(rack: OpenRack): Promise<void> {
     const { isConfirmed, isUnverified } = memory.installOf(name);
     return !isKnown || (isConfirmed && isUnverified === true);
   });
-  if (open.length === 0 || (await secrets.read()) === undefined) return;
+  if (open.length === 0 || (await secrets.keys()) === undefined) return;
 
   const find = machineFinder({ spec, ...rack.watch });
   const inspected = await queryEach(open, async (entry) => ({

@@ -21,11 +21,13 @@ import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { AssetCache, type CachePorts, type MachinePower, type PowerLogin } from '../../pxe/index.ts';
-import { TalosPool } from '../../talos/index.ts';
+import type { TalosPool } from '../../talos/index.ts';
 import { type AccessFiles, accessFilesOf } from '../access/access-files.ts';
 import { type ClusterAccess, clusterAccess } from '../access/cluster-access.ts';
 import { type ClusterLock, clusterLock } from '../access/cluster-lock.ts';
+import { rackPool } from '../access/rack-pool.ts';
 import { ReadCache } from '../access/read-cache.ts';
+import type { TalosconfigChoice } from '../access/read-talosconfig.ts';
 import { temporaryKubeconfig } from '../access/temporary-kubeconfig.ts';
 import { type BootServerSwitch, bootServerSwitch } from '../boots/boot-server-switch.ts';
 import { serveRack } from '../boots/serve-rack.ts';
@@ -72,6 +74,8 @@ export interface RackOptions {
   /** Directory of the journal and the encrypted secrets, used by this rack only. */
   readonly stateDirectory: string;
   readonly identityPath: string;
+  /** Stands in for the cluster secrets in a job that accepts that. */
+  readonly talosconfig?: TalosconfigChoice | undefined;
   /** Download cache, shared by all racks. */
   readonly cacheDirectory: string;
   /** See `PowerOptions`. */
@@ -129,6 +133,8 @@ export interface OpenRack {
   readonly accessFiles: AccessFiles;
   /** Clients for the cluster, once it exists. */
   readonly cluster: ClusterAccess;
+  /** The Talos connections behind `cluster`. */
+  readonly pool: TalosPool;
   /** The read cache, for bulk reads that no effect depends on. */
   readonly readCache: ReadCache;
   /** The cluster lock, for operations that take machines down. */
@@ -171,17 +177,18 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const { clock, files } = ports;
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { files, clock, readOnly, writer });
   const memory = rackMemory(journal);
-  const secrets = clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, ...ports });
-  if ((await secrets.read()) === undefined && memory.hasKeys()) throw secretsLost({ path: secrets.path });
-  // Fail now if the clock prevents issuing a client certificate. Otherwise every machine read would fail and be
-  // retried.
-  await secrets.keys();
+  const { talosconfig } = options;
+  const secrets = clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, talosconfig, ...ports });
+  // This also fails now if the clock prevents issuing a client certificate. Otherwise every machine read would fail and
+  // be retried.
+  if ((await secrets.keys()) === undefined && memory.hasKeys()) throw secretsLost({ path: secrets.path });
 
   const inventory = await openInventory(inventoryPath(stateDirectory), files);
   const scanOf = (addresses: readonly string[]) =>
     subnetScan(withoutVip(addresses, spec), { clock, knock: probeTalosApi });
   const nearby = subnetsOf(spec).flatMap(({ subnet }) => addressesNearby(subnet));
-  const pool = new TalosPool();
+  // No control plane can proxy during the first install.
+  const pool = rackPool(spec, secrets, { canProxy: () => memory.hasCluster() || memory.lastPlan() === undefined });
   const watch = watchRack({
     spec,
     clock,
@@ -199,7 +206,8 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const readCache = new ReadCache(clock);
   const issueKubeconfig = temporaryKubeconfig(spec, secrets, ports);
   // An install writes the kubeconfig, but a cluster that was found running may have none on this computer.
-  const fallback = async () => (wasClusterFound(journal) ? issueKubeconfig() : undefined);
+  const fallback = async () =>
+    wasClusterFound(journal) || secrets.login() !== undefined ? issueKubeconfig() : undefined;
   const cluster = readCache.cluster(
     clusterAccess({ spec, secrets, accessFiles, files: readCache.files(files), fallback, pool }),
   );
@@ -239,6 +247,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     memory,
     secrets,
     watch: { ...watch, look: readCache.machines(watch.look) },
+    pool,
     readCache,
     accessFiles,
     cluster,

@@ -1,6 +1,7 @@
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
+import { requireRole, rolesFor } from '../access/require-role.ts';
 import { servesInstalledMachines } from '../boots/boot-server-switch.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import { detectCluster } from './detect-cluster.ts';
@@ -16,6 +17,8 @@ export interface RackJob {
   readonly isFixed?: (path: string) => boolean;
   /** The boot server runs only once the job starts it (`OpenRack.bootServer`). By default it runs during all of `work`. */
   readonly bootsOnDemand?: true;
+  /** The job issues no certificate and installs nothing, so an os:admin talosconfig can replace the cluster secrets. */
+  readonly acceptsTalosconfig?: true;
   readonly work: (rack: OpenRack) => Promise<RunOutcome>;
 }
 
@@ -47,7 +50,14 @@ export async function runOnRack<Options extends RackOptions>(
 
 async function workOn(options: RackOptions, ports: RackPorts, job: RackJob): Promise<RunOutcome> {
   const { steps, work, isFixed, bootsOnDemand } = job;
-  const rack = await openRack(options, ports);
+  const rack = await openRack(job.acceptsTalosconfig ? options : { ...options, talosconfig: undefined }, ports);
+  if (rack.secrets.login() !== undefined) {
+    const need = { rack: options.rackFile.spec.name, purpose: 'This operation', roles: rolesFor.admin };
+    await requireRole(rack.secrets, need).catch(async (thrown: unknown) => {
+      await rack.close();
+      throw thrown;
+    });
+  }
   await detectCluster(rack);
   await startRun(rack, await steps(rack), isFixed);
   const boots = bootsOnDemand !== true || options.discoverFor !== undefined;

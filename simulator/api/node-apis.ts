@@ -1,16 +1,18 @@
 import type { ClusterFabric } from '../cluster-fabric.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 
-/** The API of a configured node. */
+/** The Talos API of a node. */
 export interface NodeApi {
   readonly node: TalosNode;
+  /** False in maintenance mode. */
+  readonly hasClusterCertificate: boolean;
   /** Aborted when the API goes down. */
   readonly gone: AbortSignal;
 }
 
 const racks = new WeakMap<ClusterFabric, Set<NodeApi>>();
 
-/** Registers a configured node's API as reachable until `api.gone` aborts. */
+/** Registers a node's API as reachable until `api.gone` aborts. */
 export function registerNodeApi(api: NodeApi): void {
   const { fabric } = api.node.host;
   const apis = racks.get(fabric) ?? new Set();

@@ -10,10 +10,11 @@ import {
 } from '@grpc/grpc-js';
 import { merge } from '../network/message-queue.ts';
 import type { TalosNode } from '../node/talos-node.ts';
+import { connectionLost } from './proxy-backend.ts';
 import type { ResponseDelay } from './response-delay.ts';
 import { authorizeCall, type CallWithPeer, checkCertificateValidity, rolesOf } from './talos-access.ts';
 import { Refusal, type TalosCall, type TalosHandlers } from './talos-call.ts';
-import { routeOf, type Target, unreachable } from './talos-routing.ts';
+import { routeOf, type Target } from './talos-routing.ts';
 
 type AnyHandler = (request: unknown, call: TalosCall) => unknown;
 type Incoming = CallWithPeer & { readonly metadata: Metadata } & AbortableCall;
@@ -113,7 +114,8 @@ class MethodAdapter {
 
   #handlerOf(target: Target, { roles }: TalosCall): AnyHandler {
     const { node } = target;
-    if (node === undefined || target.gone?.aborted === true) throw unreachable(target.name);
+    if (node instanceof Refusal) throw node;
+    if (target.gone?.aborted === true) throw connectionLost();
     authorizeCall(node, `${this.#method.parent.typeName}/${this.#method.name}`, roles);
     const handler = this.#handlersOf(node)[this.#method.localName];
     if (handler === undefined) throw new Refusal(status.UNIMPLEMENTED, `method ${this.#method.name} not implemented`);
@@ -121,7 +123,9 @@ class MethodAdapter {
   }
 
   async #ask(target: Target, request: unknown, context: TalosCall): Promise<object> {
-    return (await this.#handlerOf(target, context)(request, context)) as object;
+    const answer = (await this.#handlerOf(target, context)(request, context)) as object;
+    if (target.gone?.aborted === true) throw connectionLost();
+    return answer;
   }
 
   /** Calls one target of a multi-node request and returns its messages or its error. */
@@ -138,7 +142,7 @@ class MethodAdapter {
     const signal = target.gone === undefined ? context.signal : AbortSignal.any([context.signal, target.gone]);
     const messages = this.#handlerOf(target, context)(request, { ...context, signal }) as AsyncIterable<object>;
     yield* messages;
-    if (target.gone?.aborted === true) throw new Refusal(status.UNAVAILABLE, 'error reading from server: EOF');
+    if (target.gone?.aborted === true) throw connectionLost();
   }
 
   async *#streamForMany(target: Target, request: unknown, context: TalosCall): AsyncGenerator<object, void> {

@@ -77,9 +77,12 @@ export async function listenTalos(
     listener.once('error', reject);
     listener.listen(apidPort, address, resolve);
   });
+  const gone = new AbortController();
+  registerNodeApi({ node, hasClusterCertificate: clientCa !== undefined, gone: gone.signal });
   return {
     close: () =>
       new Promise((resolve) => {
+        gone.abort();
         const cut = setTimeout(() => sockets.forEach((socket) => socket.destroy()), graceMillis);
         listener.close(() => {
           clearTimeout(cut);
@@ -129,13 +132,5 @@ export async function listenConfigured(node: TalosNode, config: NodeConfig): Pro
     if (next !== undefined) listener.renew(next, trusted());
   };
   if (time.epoch !== epoch) await node.renewCertificate();
-  const gone = new AbortController();
-  registerNodeApi({ node, gone: gone.signal });
-  return {
-    ...listener,
-    close: () => {
-      gone.abort();
-      return listener.close();
-    },
-  };
+  return listener;
 }

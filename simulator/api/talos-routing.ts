@@ -1,6 +1,6 @@
 import { type Metadata, status } from '@grpc/grpc-js';
 import type { TalosNode } from '../node/talos-node.ts';
-import { findNodeApi } from './node-apis.ts';
+import { dialFrom } from './proxy-backend.ts';
 import { Refusal } from './talos-call.ts';
 
 /** The nodes that handle a call. */
@@ -11,8 +11,8 @@ export type Route =
 export interface Target {
   /** The address or hostname that the caller sent. */
   readonly name: string;
-  /** `undefined` if the target is unreachable. */
-  readonly node: TalosNode | undefined;
+  /** The error of apid if the target is unreachable. */
+  readonly node: TalosNode | Refusal;
   /** Aborted when the target's API stops. */
   readonly gone: AbortSignal | undefined;
 }
@@ -39,10 +39,12 @@ export function routeOf(node: TalosNode, service: string, metadata: Metadata): R
   const isSelf = (name: string) => name === node.address || name === node.hostname || name === '127.0.0.1';
   const targetOf = (name: string): Target => {
     if (isSelf(name)) return { ...own, name };
-    const found = findNodeApi(node.host.fabric, name);
-    return { name, node: found?.node, gone: found?.gone };
+    const found = dialFrom(node, name);
+    return found instanceof Refusal
+      ? { name, node: found, gone: undefined }
+      : { name, node: found.node, gone: found.gone };
   };
-  if (one.length > 1) throw new Refusal(status.INVALID_ARGUMENT, 'only one target node is allowed');
+  if (one.length > 1) throw new Refusal(status.INVALID_ARGUMENT, 'node metadata must be single-valued');
   if (one.length === 0 && !oneToMany.has(service)) {
     throw new Refusal(status.INVALID_ARGUMENT, 'one-2-many proxying is not supported');
   }
@@ -57,10 +59,3 @@ export function routeOf(node: TalosNode, service: string, metadata: Metadata): R
 
 /** Node's HTTP/2 joins repeated headers with a comma and a space. A value with a bare comma stays one invalid name. */
 const fieldsOf = (metadata: Metadata, name: string) => metadata.get(name).flatMap((value) => String(value).split(', '));
-
-/** The error that apid returns for an unreachable target. */
-export const unreachable = (name: string): Refusal =>
-  new Refusal(
-    status.UNAVAILABLE,
-    `connection error: desc = "transport: Error while dialing: dial tcp ${name}:50000: connect: connection refused"`,
-  );

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { create } from '@bufbuild/protobuf';
 import { status } from '@grpc/grpc-js';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { DataSchema } from '../gen/common/common_pb.ts';
@@ -13,7 +13,6 @@ import {
   ServiceListResponseSchema,
   VersionResponseSchema,
 } from '../gen/machine/machine_pb.ts';
-import { RebootResponseSchema } from '../gen/machine/power_pb.ts';
 import { type CertificateAndKey, createCa } from '../keys/certificates/certificate.ts';
 import { createAdminKeys } from '../keys/certificates/client-certificate.ts';
 import type { TalosKeys } from '../keys/talos-keys.ts';
@@ -307,65 +306,6 @@ describe('connectTalos', () => {
       const next = pieces.next();
       leave.abort();
       await expect(next).rejects.toMatchObject({ code: 'talos/cancelled' });
-    });
-  });
-
-  describe('with several control plane endpoints', () => {
-    const asked: string[] = [];
-    const endpoint = (name: string, answer: 'well' | 'badly' | 'never') =>
-      serveTalos({
-        authority,
-        demandsClientCertificate: true,
-        clock,
-        machine: {
-          reboot: (call, reply) => {
-            asked.push(`${name} for ${call.metadata.get('node').join()}`);
-            if (answer === 'well') reply(null, create(RebootResponseSchema, { messages: [{ actorId: name }] }));
-            if (answer === 'badly') reply({ code: status.UNAVAILABLE, details: 'connection reset by the machine' });
-          },
-        },
-      });
-    let servers: TalosServer[] = [];
-    const through = async (...ways: (TalosServer | number)[]) => {
-      servers = ways.filter((one) => typeof one !== 'number');
-      asked.length = 0;
-      const via = ways.map((one) => ({ address: '127.0.0.1', port: typeof one === 'number' ? one : one.port }));
-      return connectTalos({ address: '10.0.0.12', keys: await createAdminKeys({ osCa: authority }, ports), via });
-    };
-    afterEach(() => {
-      for (const server of servers) server.close();
-    });
-
-    it('fails over if the call could not be sent, and stays on the new endpoint', async () => {
-      const routed = await through(1, await endpoint('second', 'well'));
-      expect([await routed.reboot(), await routed.reboot()]).toEqual(['second', 'second']);
-      expect(asked).toEqual(['second for 10.0.0.12', 'second for 10.0.0.12']);
-      routed.close();
-    });
-
-    it('does not repeat a call that was already sent', async () => {
-      const routed = await through(await endpoint('first', 'badly'), await endpoint('second', 'well'));
-      await expect(routed.reboot()).rejects.toMatchObject({
-        code: 'talos/unreachable',
-        message: expect.stringContaining('10.0.0.12') as string,
-      });
-      expect(asked).toEqual(['first for 10.0.0.12']);
-      routed.close();
-    });
-
-    it('switches away from an unresponsive endpoint', async () => {
-      const routed = await through(await endpoint('first', 'never'), await endpoint('second', 'well'));
-      await expect(routed.reboot('DEFAULT', { deadline: millis(300) })).rejects.toMatchObject({
-        code: 'talos/unreachable',
-      });
-      expect(await routed.reboot()).toBe('second');
-      routed.close();
-    });
-
-    it('throws the fault of the last endpoint if all are unreachable', async () => {
-      const routed = await through(1, 2);
-      await expect(routed.reboot()).rejects.toMatchObject({ code: 'talos/unreachable', kind: 'environment' });
-      routed.close();
     });
   });
 });

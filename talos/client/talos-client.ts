@@ -1,5 +1,6 @@
 import type { GrpcChannel } from '../wire/grpc-channel.ts';
-import { openChannel, type TalosTarget } from '../wire/open-channel.ts';
+import type { TalosTarget } from '../wire/open-channel.ts';
+import { openOwnChannel } from '../wire/own-channel.ts';
 import { type ConfigCalls, configCalls } from './calls/config-calls.ts';
 import { type CosiCalls, cosiCalls } from './calls/cosi-calls.ts';
 import { type EtcdCalls, etcdCalls } from './calls/etcd-calls.ts';
@@ -38,7 +39,7 @@ export interface TalosClient
 
 /** Creates a Talos API client. It connects on the first call. */
 export function connectTalos(target: TalosTarget): TalosClient {
-  return clientOver(openChannel(target), { isMaintenance: target.keys === undefined, specs: new SpecCache() });
+  return clientOver(openOwnChannel(target), { isMaintenance: target.keys === undefined, specs: new SpecCache() });
 }
 
 /** Creates a client that owns `channel`. */

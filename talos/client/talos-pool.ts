@@ -1,110 +1,67 @@
-import { connectivityState } from '@grpc/grpc-js';
-import { type Millis, minutes } from '../../core/values/millis.ts';
-import type { TalosKeys } from '../keys/talos-keys.ts';
-import { GrpcChannel, type GrpcEndpoint } from '../wire/grpc-channel.ts';
-import { hostAndPort, openEndpoint, type TalosTarget } from '../wire/open-channel.ts';
+import { ConnectionPool } from '../wire/connection-pool.ts';
+import { directRoute, GrpcChannel } from '../wire/grpc-channel.ts';
+import { type HostPort, hostAndPort, type TalosTarget } from '../wire/open-channel.ts';
+import { FallbackRoute } from '../wire/proxy/fallback-route.ts';
+import { KnownPaths } from '../wire/proxy/known-paths.ts';
 import { SharedTimer } from '../wire/shared-timer.ts';
 import { SpecCache } from './resources/spec-cache.ts';
 import { clientOver, connectTalos, type TalosClient } from './talos-client.ts';
 
-interface Connection {
-  readonly endpoint: GrpcEndpoint;
-  readonly keys: TalosKeys;
-  /** The number of open clients. */
-  users: number;
-  cancelIdleTimeout?: () => void;
-}
-
-const idleTimeout: Millis = minutes(1);
+/** Returns the control planes that can proxy calls to an address. The list may include the address itself. */
+export type EndpointsFor = (address: string) => readonly HostPort[];
 
 /**
  * Shares one authenticated connection per machine among clients. Only the connection is reused: every call goes to the
  * machine. A connection is retired when a call on it fails without an answer, when it carried a reboot or a new config,
  * and when the credentials change. Its current clients can finish, and later ones get a new connection.
+ *
+ * With `endpointsFor`, a machine that cannot be dialled is reached through a control plane, as with talosctl's
+ * endpoints and nodes.
  */
 export class TalosPool {
-  readonly #current = new Map<string, Connection>();
-  /** Connections without clients, least recently used first. */
-  readonly #idle = new Set<Connection>();
+  readonly #connections: ConnectionPool;
+  readonly #endpointsFor: EndpointsFor;
+  readonly #known = new KnownPaths();
   readonly #timer = new SharedTimer();
   /** Shared, because many resources are the same on all machines. */
   readonly #specs = new SpecCache(2000);
-  #maxIdle: number;
 
   /** Each idle connection holds about 130 KB. */
-  constructor(maxIdle = 128) {
-    this.#maxIdle = maxIdle;
+  constructor(maxIdle = 128, endpointsFor: EndpointsFor = () => []) {
+    this.#connections = new ConnectionPool(maxIdle);
+    this.#endpointsFor = endpointsFor;
   }
 
   /**
-   * Like `connectTalos`; closing the client cancels only its own calls. Proxied connections and those to maintenance
+   * Like `connectTalos`; closing the client cancels only its own calls. Connections with `via` and those to maintenance
    * mode are not shared, so a pinned certificate is checked for every client.
    */
   readonly connect = (target: TalosTarget): TalosClient => {
     const { keys, via = [] } = target;
     if (keys === undefined || via.length > 0) return connectTalos(target);
-    const connection = this.#acquire(target, keys);
-    const channel = new GrpcChannel({
-      at: connection.endpoint.at,
-      lines: [connection.endpoint],
-      timer: this.#timer,
-      lease: { release: () => this.#release(connection), retire: () => this.#retire(connection) },
-    });
+    const direct = this.#connections.acquire(target, keys);
+    const endpoints = this.#proxiesFor(target);
+    const route =
+      endpoints.length === 0
+        ? directRoute(direct)
+        : new FallbackRoute({ target, keys, direct, endpoints, connections: this.#connections, known: this.#known });
+    const channel = new GrpcChannel({ at: direct.endpoint.at, route, timer: this.#timer });
     return clientOver(channel, { isMaintenance: false, specs: this.#specs });
   };
 
+  /** Whether calls to this machine may be proxied. That ends once it has accepted a direct connection. */
+  mayProxy(target: HostPort): boolean {
+    return this.#proxiesFor(target).length > 0;
+  }
+
   /** Closes idle connections now, and the others with their last client. */
   close(): void {
-    this.#maxIdle = 0;
-    for (const connection of this.#current.values()) this.#retire(connection);
+    this.#connections.close();
   }
 
-  #acquire(target: TalosTarget, keys: TalosKeys): Connection {
-    const at = hostAndPort(target);
-    const known = this.#current.get(at);
-    if (known !== undefined && (known.keys !== keys || !isUsable(known))) this.#retire(known);
-    const connection = this.#current.get(at) ?? {
-      endpoint: openEndpoint(target, target),
-      keys,
-      users: 0,
-    };
-    this.#current.set(at, connection);
-    this.#leaveIdle(connection);
-    connection.users += 1;
-    return connection;
+  #proxiesFor(target: HostPort): readonly HostPort[] {
+    if (this.#known.isDirect(target)) return [];
+    const endpoints = this.#endpointsFor(target.address);
+    return endpoints.some((one) => hostAndPort(one) !== hostAndPort(target)) ? endpoints : [];
   }
-
-  #release(connection: Connection): void {
-    connection.users -= 1;
-    if (connection.users > 0) return;
-    if (!this.#isCurrent(connection) || !isUsable(connection)) {
-      this.#retire(connection);
-      return;
-    }
-    this.#idle.add(connection);
-    connection.cancelIdleTimeout = this.#timer.schedule(idleTimeout, () => this.#retire(connection));
-    const [oldest] = this.#idle;
-    if (oldest !== undefined && this.#idle.size > this.#maxIdle) this.#retire(oldest);
-  }
-
-  #retire(connection: Connection): void {
-    if (this.#isCurrent(connection)) this.#current.delete(connection.endpoint.at);
-    this.#leaveIdle(connection);
-    if (connection.users === 0) connection.endpoint.client.close();
-  }
-
-  #leaveIdle(connection: Connection): void {
-    this.#idle.delete(connection);
-    connection.cancelIdleTimeout?.();
-  }
-
-  #isCurrent(connection: Connection): boolean {
-    return this.#current.get(connection.endpoint.at) === connection;
-  }
-}
-
-/** After a failed attempt, grpc-js fails calls at once until its backoff ends, even if the machine is back. */
-function isUsable({ endpoint, users }: Connection): boolean {
-  const state = endpoint.client.getChannel().getConnectivityState(false);
-  return users === 0 ? state === connectivityState.READY : state !== connectivityState.TRANSIENT_FAILURE;
 }

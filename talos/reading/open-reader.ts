@@ -44,7 +44,12 @@ export async function openTalosReader(
 ): Promise<TalosReader> {
   const { keys, ...where } = target;
   const connect = pool?.connect ?? connectTalos;
-  const member = isLikelyConfigured && keys !== undefined ? await ifAccepted(connect(target), options) : undefined;
+  const member =
+    keys !== undefined && pool?.mayProxy(where) === true
+      ? await ifAcceptedOnAnyPath(target, pool, options)
+      : isLikelyConfigured && keys !== undefined
+        ? await ifAccepted(connect(target), options)
+        : undefined;
   const probed = member === undefined ? await probeTalos(where, options) : ({ mode: 'configured' } as const);
   const { mode } = probed;
   if (mode === 'configured' && keys === undefined) throw talosConfiguredByOthers({ at: hostAndPort(where) });
@@ -101,6 +106,23 @@ async function ifAccepted(client: TalosClient, options: { signal?: AbortSignal }
   } catch (thrown) {
     client.close();
     if (!(thrown instanceof Fault)) throw thrown;
+    return undefined;
+  }
+}
+
+/** Like `ifAccepted`, but throws if the machine cannot be dialled, because the mode probe cannot be proxied. */
+async function ifAcceptedOnAnyPath(
+  target: TalosTarget,
+  pool: TalosPool,
+  options: { signal?: AbortSignal },
+): Promise<TalosClient | undefined> {
+  const client = pool.connect(target);
+  try {
+    await client.version(options);
+    return client;
+  } catch (thrown) {
+    client.close();
+    if (!(thrown instanceof Fault) || pool.mayProxy(target)) throw thrown;
     return undefined;
   }
 }

@@ -23,6 +23,7 @@ export interface HardwareReading {
 /** Fault codes that concern the connection rather than an individual request. */
 export const connectionFaultCodes: ReadonlySet<string> = new Set([
   'talos/unreachable',
+  'talos/proxy-failed',
   'talos/cancelled',
   'talos/stream-cut',
   'talos/certificate-required',

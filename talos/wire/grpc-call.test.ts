@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { MachineService } from '../gen/machine/machine_pb.ts';
 import { callClientStream, callUnary } from './grpc-call.ts';
-import { GrpcChannel } from './grpc-channel.ts';
+import { directRoute, GrpcChannel } from './grpc-channel.ts';
 
 const cancelled = Object.assign(new Error('cancelled'), { code: status.CANCELLED, details: '', metadata: {} });
 
@@ -28,13 +28,21 @@ function connection({ hasRoom }: { readonly hasRoom: boolean }) {
   } as unknown as Client;
   const at = '10.0.0.11:50000';
   const brokenOff: string[] = [];
-  const connection = { bytesRead: 100, destroySocket: () => brokenOff.push('connection') };
+  const connection = {
+    bytesRead: 100,
+    established: Promise.resolve(),
+    destroySocket: () => brokenOff.push('connection'),
+  };
   const hear = (bytes: number) => {
     connection.bytesRead += bytes;
   };
   const passDeadline = () => rings.shift()?.();
   return {
-    channel: new GrpcChannel({ at, lines: [{ client, at, connection }], timer }),
+    channel: new GrpcChannel({
+      at,
+      route: directRoute({ endpoint: { client, at, connection }, release: () => undefined, retire: () => undefined }),
+      timer,
+    }),
     passDeadline,
     brokenOff,
     hear,

@@ -1,4 +1,6 @@
 import type { Client } from '@grpc/grpc-js';
+import type { CallDeadline } from './call-deadline.ts';
+import type { FaultContext } from './grpc-fault.ts';
 import { SharedTimer } from './shared-timer.ts';
 
 /** A client for one endpoint. It connects on the first call and stays connected. */
@@ -13,56 +15,58 @@ export interface GrpcEndpoint {
 export interface EndpointConnection {
   /** Bytes received so far; 0 before it connects. */
   readonly bytesRead: number;
+  /** Resolves when a TCP connection is first established, before the TLS handshake. */
+  readonly established: Promise<void>;
   /** Destroys the socket, which fails every call on it. The next call reconnects. */
   destroySocket(): void;
 }
 
-/** A channel's share of a pooled connection. */
+/** A share of a connection. */
 export interface ConnectionLease {
+  readonly endpoint: GrpcEndpoint;
   release(): void;
   /** Keeps the connection from being handed out again. */
   retire(): void;
+}
+
+/** The connection for one call. Release it when the call has ended. */
+export interface CallPath extends ConnectionLease {
+  /** Set if the endpoint proxies the call. */
+  readonly proxy?: {
+    /** The address of the machine that the call is for. */
+    readonly node: string;
+    /** Makes the next call search for a path again. */
+    forget(): void;
+  };
+}
+
+/** Chooses how each call reaches a machine. */
+export interface Route {
+  /** Rejects with a fault if there is no path. The call has then not been sent. */
+  pathFor(call: { readonly end: CallDeadline; readonly context: FaultContext }): CallPath | Promise<CallPath>;
+  retire(): void;
+  close(): void;
+}
+
+/** The route that always uses one connection to the machine itself. */
+export function directRoute({ endpoint, release, retire }: ConnectionLease): Route {
+  const path: CallPath = { endpoint, retire, release: () => undefined };
+  return { pathFor: () => path, retire, close: release };
 }
 
 /** A channel to one machine, either direct or through control planes that proxy the calls. */
 export class GrpcChannel {
   /** The machine's name in faults. */
   readonly at: string;
-  /** The node that the endpoint proxies to. Absent for a direct connection. */
-  readonly node: string | undefined;
+  readonly route: Route;
   /** Timer for call deadlines. */
   readonly timer: Pick<SharedTimer, 'schedule'>;
   readonly #closing = new AbortController();
-  readonly #lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
-  readonly #lease: ConnectionLease | undefined;
-  #current = 0;
 
-  constructor(route: {
-    at: string;
-    node?: string;
-    lines: readonly [GrpcEndpoint, ...GrpcEndpoint[]];
-    timer?: Pick<SharedTimer, 'schedule'>;
-    lease?: ConnectionLease;
-  }) {
-    this.#lease = route.lease;
-    this.timer = route.timer ?? new SharedTimer();
-    this.at = route.at;
-    this.node = route.node;
-    this.#lines = route.lines;
-  }
-
-  /** Number of endpoints. */
-  get endpointCount(): number {
-    return this.#lines.length;
-  }
-
-  get line(): GrpcEndpoint {
-    return this.#lines[this.#current] ?? this.#lines[0];
-  }
-
-  /** Switches to the next endpoint, unless another call has already switched away from this one. */
-  failOverFrom(line: GrpcEndpoint): void {
-    if (this.line === line) this.#current = (this.#current + 1) % this.#lines.length;
+  constructor({ at, route, timer }: { at: string; route: Route; timer?: Pick<SharedTimer, 'schedule'> }) {
+    this.at = at;
+    this.route = route;
+    this.timer = timer ?? new SharedTimer();
   }
 
   /** Aborts when the channel is closed. */
@@ -70,9 +74,9 @@ export class GrpcChannel {
     return this.#closing.signal;
   }
 
-  /** Makes later clients of a pool open a new connection. */
+  /** Makes later clients of a pool open a new connection to the machine. */
   retire(): void {
-    this.#lease?.retire();
+    this.route.retire();
   }
 
   /** Also cancels calls in progress. */
@@ -80,7 +84,6 @@ export class GrpcChannel {
     if (this.closing.aborted) return;
     // Any reason avoids the cost of the default one, an exception with a stack trace.
     this.#closing.abort('closed');
-    if (this.#lease === undefined) for (const { client } of this.#lines) client.close();
-    else this.#lease.release();
+    this.route.close();
   }
 }

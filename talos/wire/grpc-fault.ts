@@ -29,5 +29,17 @@ export const wasNeverSent = (error: Pick<ServiceError, 'code' | 'details'>): boo
   error.code === status.UNAVAILABLE && error.details.startsWith(noConnectionPrefix);
 
 /** Strips the boilerplate that grpc-js adds to connection errors. */
-const stripGrpcBoilerplate = (details: string): string =>
+export const stripGrpcBoilerplate = (details: string): string =>
   details.replace(/^No connection established\. Last error: (Error: )?/, '').replace(/\.? ?Resolution note: ?$/, '');
+
+export const isServiceError = (thrown: unknown): thrown is ServiceError =>
+  thrown instanceof Error && 'code' in thrown && 'details' in thrown && 'metadata' in thrown;
+
+/** Statuses that may come from a connection rather than from the machine's answer. */
+export const connectionStatuses: ReadonlySet<status> = new Set([
+  status.CANCELLED,
+  status.DEADLINE_EXCEEDED,
+  status.INTERNAL,
+  status.UNAUTHENTICATED,
+  status.UNAVAILABLE,
+]);

@@ -1,10 +1,11 @@
 import type { DescMessage, DescMethod, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
 import type { ClientReadableStream } from '@grpc/grpc-js';
+import { type CallAttempt, startAttempt } from './call-attempt.ts';
 import { CallDeadline, type CallOptions } from './call-deadline.ts';
 import { envelopeError } from './envelope-error.ts';
-import { contextOf, faultOfCall, onFailure, routingMetadata, throwIfClosed, withFailover } from './grpc-call.ts';
-import type { GrpcChannel, GrpcEndpoint } from './grpc-channel.ts';
+import { contextOf, withFailover } from './grpc-call.ts';
+import type { GrpcChannel } from './grpc-channel.ts';
 import { faultOfGrpc } from './grpc-fault.ts';
 import { grpcMethod } from './grpc-service.ts';
 
@@ -34,11 +35,9 @@ export async function* openServerStream<Input extends DescMessage, Output extend
   const context = contextOf(channel, method, options);
   let hasStarted = false;
   try {
-    for (let left = channel.endpointCount; ; left -= 1) {
-      throwIfClosed(channel, context);
-      const { line } = channel;
-      let bytesReadBefore = line.connection.bytesRead;
-      const call = startCall(channel, line, { method, request, options });
+    for (let number = 1; ; number += 1) {
+      const attempt = await startAttempt({ channel, end, context, number });
+      const call = startCall(attempt, { method, request, options });
       // After the loop exits, the cancellation error would otherwise be unhandled.
       call.on('error', () => undefined);
       end.attach(call);
@@ -49,15 +48,15 @@ export async function* openServerStream<Input extends DescMessage, Output extend
           const error = envelopeError(message);
           if (error !== undefined) throw faultOfGrpc(error, context);
           yield message;
-          bytesReadBefore = line.connection.bytesRead;
+          attempt.restartWait();
           end.resumeIdleTimeout();
         }
         return;
       } catch (thrown) {
-        const again = onFailure(thrown, { channel, line, end, bytesReadBefore });
-        if (hasStarted || left <= 1 || again === 'stop') throw faultOfCall(thrown, end, context);
+        attempt.throwUnlessRepeatable(thrown, !hasStarted);
       } finally {
         call.cancel();
+        attempt.close();
       }
     }
   } finally {
@@ -77,10 +76,10 @@ export function callServerStream<Input extends DescMessage, Output extends DescM
 ): Promise<MessageShape<Output>[]> {
   const end = new CallDeadline(options, options.budget === undefined ? 'silence' : 'whole', channel);
   const context = contextOf(channel, method, options);
-  const messages: MessageShape<Output>[] = [];
-  const collect = (line: GrpcEndpoint) =>
+  const collect = (attempt: CallAttempt) =>
     new Promise<MessageShape<Output>[]>((resolve, reject) => {
-      const call = startCall(channel, line, { method, request, options });
+      const messages: MessageShape<Output>[] = [];
+      const call = startCall(attempt, { method, request, options });
       end.attach(call);
       call.on('data', (message: MessageShape<Output>) => {
         end.resumeIdleTimeout();
@@ -93,12 +92,11 @@ export function callServerStream<Input extends DescMessage, Output extends DescM
       // grpc-js emits a failed call's error before its end.
       call.on('error', reject).on('end', () => resolve(messages));
     });
-  return withFailover(channel, end, context, collect, () => messages.length === 0);
+  return withFailover(channel, end, context, collect);
 }
 
 function startCall<Input extends DescMessage, Output extends DescMessage>(
-  channel: GrpcChannel,
-  { client }: GrpcEndpoint,
+  { client, metadata }: CallAttempt,
   {
     method,
     request,
@@ -111,5 +109,5 @@ function startCall<Input extends DescMessage, Output extends DescMessage>(
     return responseDeserialize(bytes);
   };
   const sent = create(method.input, request);
-  return client.makeServerStreamRequest(path, requestSerialize, deserialize, sent, routingMetadata(channel));
+  return client.makeServerStreamRequest(path, requestSerialize, deserialize, sent, metadata);
 }

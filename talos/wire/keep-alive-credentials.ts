@@ -16,6 +16,7 @@ const keepAliveIdle = seconds(5);
 /** Wraps credentials to enable TCP keepalive and to expose the underlying socket. */
 export class KeepAliveCredentials extends ChannelCredentials implements EndpointConnection {
   readonly #inner: ChannelCredentials;
+  readonly #established = Promise.withResolvers<void>();
   #socket: Socket | undefined;
 
   constructor(inner: ChannelCredentials) {
@@ -25,6 +26,10 @@ export class KeepAliveCredentials extends ChannelCredentials implements Endpoint
 
   get bytesRead(): number {
     return this.#socket?.bytesRead ?? 0;
+  }
+
+  get established(): Promise<void> {
+    return this.#established.promise;
   }
 
   destroySocket(): void {
@@ -45,6 +50,7 @@ export class KeepAliveCredentials extends ChannelCredentials implements Endpoint
       connect: (socket) => {
         socket.setKeepAlive(true, scaleTimeout(keepAliveIdle));
         this.#socket = socket;
+        this.#established.resolve();
         return connector.connect(socket);
       },
       waitForReady: () => connector.waitForReady(),

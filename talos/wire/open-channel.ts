@@ -1,11 +1,10 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import { checkServerIdentity, createSecureContext } from 'node:tls';
 import { type ChannelCredentials, type ChannelOptions, Client, credentials } from '@grpc/grpc-js';
-import type { Endpoint } from '../../core/ports.ts';
 import { opensslPem } from '../keys/certificates/private-key.ts';
 import type { TalosKeys } from '../keys/talos-keys.ts';
 import { anonymousTlsContext } from './anonymous-tls-context.ts';
-import { GrpcChannel, type GrpcEndpoint } from './grpc-channel.ts';
+import type { GrpcEndpoint } from './grpc-channel.ts';
 import { KeepAliveCredentials } from './keep-alive-credentials.ts';
 import { PinnedCredentials } from './pinned-credentials.ts';
 
@@ -18,10 +17,10 @@ export interface TalosTarget {
   /** Omit for maintenance mode, where the server certificate cannot be verified against a CA. */
   readonly keys?: TalosKeys;
   /**
-   * Control plane endpoints that proxy to a machine that is not directly reachable. Each must present a certificate for
-   * its own address. A call that could not be sent fails over to the next. Requires `keys`.
+   * Control planes that proxy every call, even if the machine could be dialled directly. Each must present a
+   * certificate for its own address. Requires `keys`.
    */
-  readonly via?: readonly (Pick<Endpoint, 'address'> & { readonly port?: number })[];
+  readonly via?: readonly HostPort[];
   /** In maintenance mode, the only certificate (PEM) to accept, from `pinTalos`. */
   readonly pinned?: string;
 }
@@ -29,7 +28,10 @@ export interface TalosTarget {
 /** The port of apid, and of the maintenance service before there is a config. */
 const apidPort = 50_000;
 
-type HostPort = Pick<TalosTarget, 'address' | 'port'>;
+export interface HostPort {
+  readonly address: string;
+  readonly port?: number;
+}
 
 export const portOf = ({ port = apidPort }: HostPort): number => port;
 export const hostAndPort = (place: HostPort): string =>
@@ -59,18 +61,8 @@ const maxUnauthenticatedMessageBytes = 1024 * 1024;
  */
 const serverName = 'talos';
 
-/** Creates a channel. It connects on the first call. */
-export function openChannel(target: TalosTarget): GrpcChannel {
-  const { via: [first, ...rest] = [], keys } = target;
-  if (first === undefined || keys === undefined) {
-    return new GrpcChannel({ at: hostAndPort(target), lines: [openEndpoint(target, target)] });
-  }
-  const lines = [openEndpoint(first, target), ...rest.map((endpoint) => openEndpoint(endpoint, target))] as const;
-  return new GrpcChannel({ at: target.address, node: target.address, lines });
-}
-
 /** Creates a client for the endpoint at `place`, with the credentials of `target`. */
-export function openEndpoint(place: HostPort, target: TalosTarget): GrpcEndpoint {
+export function openEndpoint(place: HostPort, target: Pick<TalosTarget, 'keys' | 'pinned'>): GrpcEndpoint {
   const at = hostAndPort(place);
   const scheme = isIPv4(place.address) ? 'ipv4' : isIPv6(place.address) ? 'ipv6' : 'dns';
   const connection = new KeepAliveCredentials(tlsCredentials(place, target));
@@ -87,7 +79,10 @@ const minVersion = 'TLSv1.2';
 /** Caches TLS contexts: creating one costs half a handshake, and all machines use the same credentials. */
 const contexts = new WeakMap<object, ReturnType<typeof createSecureContext>>();
 
-function tlsCredentials({ address }: HostPort, { keys, pinned }: TalosTarget): ChannelCredentials {
+function tlsCredentials(
+  { address }: HostPort,
+  { keys, pinned }: Pick<TalosTarget, 'keys' | 'pinned'>,
+): ChannelCredentials {
   if (keys !== undefined) {
     const { ca, cert, key } = keys;
     const context = contexts.get(keys) ?? createSecureContext({ ca, cert, key: opensslPem(key), minVersion });

@@ -61,7 +61,7 @@ export const retryRules: readonly RetryRule[] = [
   },
   {
     code: status.UNAVAILABLE,
-    text: /unable to (verify the first|get (local )?issuer) certificate|self[- ]signed certificate|unknown ca\b|certificate signature failure/i,
+    text: /unable to (verify the first|get (local )?issuer) certificate|self[- ]signed certificate|unknown ca\b|certificate signature failure|signed by unknown authority/i,
     means: 'stop',
     fault: talosForeignCertificate,
   },
@@ -75,7 +75,7 @@ export const retryRules: readonly RetryRule[] = [
   // A machine whose address just changed will soon issue a new certificate.
   {
     code: status.UNAVAILABLE,
-    text: /does not match certificate's altnames/i,
+    text: /does not match certificate's altnames|x509: certificate is valid for/i,
     means: 'wait',
     fault: talosOtherNode,
   },

@@ -36,6 +36,8 @@ const readOnlyCalls: ReadonlySet<string> = new Set([
   'Copy',
 ]);
 
+export const isReadOnlyCall = (call: string): boolean => readOnlyCalls.has(call);
+
 const unchanged = () => 'Nothing was changed by this call.';
 const unknown = ({ call }: Call) =>
   readOnlyCalls.has(call) ? unchanged() : `It is unknown whether ${call} took effect until the machine is read again.`;
@@ -45,6 +47,14 @@ export const talosUnreachable = defineFault<Call>('talos/unreachable', {
   title: ({ at, call, reason }) => `The Talos API at ${at} did not answer ${call}: ${reason}`,
   state: unknown,
   remedy: ({ at }) => `If this persists, check the machine's console and the network path to ${at}.`,
+});
+
+/** Says nothing about the machine. It is raised as a timeout, which callers treat as unknown. */
+export const talosProxyFailed = defineFault<Call & { readonly wasSent: boolean }>('talos/proxy-failed', {
+  kind: 'environment',
+  title: ({ at, call, reason }) => `No control plane could proxy ${call} to ${at}: ${reason}`,
+  state: (call) => `The state of the machine is unknown. ${call.wasSent ? unknown(call) : unchanged()}`,
+  remedy: () => 'Check that a control plane is running and that this computer can reach it on TCP port 50000.',
 });
 
 export const talosCancelled = defineFault<Call>('talos/cancelled', {

@@ -352,14 +352,16 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
     ];
     const routed = connectTalos({ address: '10.0.0.12', via, keys });
     expect(await routed.version()).toMatchObject({ tag: 'v1.13.9' });
-    expect(await node.heard()).toMatchObject({ node: ['10.0.0.12'] });
+    const proxied = { node: ['10.0.0.12'] };
+    // The search for a path pings the machine first.
+    expect([await node.heard(), await node.heard()]).toMatchObject([proxied, proxied]);
     expect(text(await Array.fromAsync(routed.etcdSnapshot()))).toBe('snapshot');
     expect(await node.heard()).toMatchObject({ node: ['10.0.0.12'] });
     await expect(routed.etcdForfeitLeadership()).rejects.toMatchObject({
       code: 'talos/not-ready',
       message: expect.stringMatching(/10\.0\.0\.12.*etcd is not up/) as string,
     });
-    expect(await node.heard()).toMatchObject({ node: ['10.0.0.12'] });
+    expect([await node.heard(), await node.heard()]).toMatchObject([proxied, proxied]);
     routed.close();
   });
 

@@ -36,6 +36,7 @@ function rebootNode(options: RebootOptions): RackJob {
     rebootPlan(rack, entry, { moreGates: apiAvailabilityGates(entry, { spec, cluster: rack.cluster }) }, options);
   return operate({
     bootsOnDemand: true,
+    acceptsTalosconfig: true,
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
       return planOf(rack);

@@ -6,6 +6,7 @@ import type { OnProgress } from '../../../core/progress.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { scaleTimeout } from '../../../core/values/timeout-scale.ts';
+import { rackPool } from '../../../rack/access/rack-pool.ts';
 import { inventoryPath } from '../../../rack/machines/inventory/inventory-path.ts';
 import { openInventory } from '../../../rack/machines/inventory/open-inventory.ts';
 import { readTalos } from '../../../rack/machines/inventory/read-talos.ts';
@@ -14,7 +15,7 @@ import { queryEach } from '../../../rack/machines/query-each.ts';
 import { type RackMemory, rackMemory } from '../../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../../rack/memory/secrets/cluster-secrets.ts';
 import { noSecrets } from '../../../rack/memory/secrets/secrets-faults.ts';
-import { type TalosClient, TalosPool, type TalosSecrets } from '../../../talos/index.ts';
+import type { TalosClient, TalosSecrets } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { type MachineDifferences, requiredAction } from './difference.ts';
 import { readManifestDrift } from './manifest-drift.ts';
@@ -45,7 +46,7 @@ export async function checkDrift(
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
-  const pool = new TalosPool();
+  const pool = rackPool(spec, secrets);
   const withClient: WithClient = (address, use) => {
     const client = pool.connect({ address, keys });
     return use(client).finally(() => client.close());

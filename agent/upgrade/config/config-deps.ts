@@ -27,7 +27,7 @@ export interface ConfigDeps
 
 /** Fault `installer/no-keys`. */
 export async function configDeps(rack: OpenRack): Promise<ConfigDeps> {
-  const { secrets, ports, memory, journal } = rack;
+  const { secrets, ports, memory, journal, pool } = rack;
   const [bundle, keys] = [await secrets.read(), await secrets.keys()];
   if (bundle === undefined || keys === undefined) throw noKeys({ path: secrets.path });
   const { spec, cluster, claim, find, queryEtcd, backup, recordConfig, clock } = upgradeDeps(rack);
@@ -46,7 +46,9 @@ export async function configDeps(rack: OpenRack): Promise<ConfigDeps> {
     secrets: bundle,
     random: ports.random,
     async reach({ address, via = [] }, use) {
-      const client = connectTalos({ address, keys, ...(via.length === 0 ? {} : { via }) });
+      const target = { address, keys: (await secrets.keys()) ?? keys, via };
+      // A new connection shows whether a changed config still lets this computer in.
+      const client = pool.mayProxy(target) ? pool.connect(target) : connectTalos(target);
       return use(client).finally(() => client.close());
     },
   };

@@ -54,6 +54,7 @@ export const rollback = (options: RollbackOptions): RackJob => {
   const { name } = entry;
   return {
     bootsOnDemand: true,
+    acceptsTalosconfig: true,
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
       return rollbackPlan(rack, entry, options, { route: unknownRoute(options), isKubeReachable: true });

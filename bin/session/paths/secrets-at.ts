@@ -4,6 +4,7 @@ import type { World } from '../world.ts';
 
 /** Opens the rack's encrypted cluster secrets. */
 export const secretsAt = (
-  { stateDirectory, identityPath }: Pick<LoadedRack, 'stateDirectory' | 'identityPath'>,
+  { stateDirectory, identityPath, talosconfig }: Pick<LoadedRack, 'stateDirectory' | 'identityPath' | 'talosconfig'>,
   { files, clock, random }: World,
-): ClusterSecrets => clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, files, clock, random });
+): ClusterSecrets =>
+  clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, talosconfig, files, clock, random });

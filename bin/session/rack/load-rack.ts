@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { PowerLogin } from '../../../pxe/index.ts';
+import type { TalosconfigChoice } from '../../../rack/access/read-talosconfig.ts';
 import {
   type BucketCredentials,
   loadRackFile,
@@ -14,6 +15,7 @@ import { assetCacheOf } from '../paths/cache-paths.ts';
 import { ensureStateFormat } from '../paths/state-format.ts';
 import { ensureStateNotInRootHome } from '../paths/state-in-root-home.ts';
 import { identityPathOf, stateDirectoryOf } from '../paths/state-paths.ts';
+import { type TalosconfigFlags, talosconfigChoiceOf } from '../talosconfig-options.ts';
 import type { World } from '../world.ts';
 
 /** A loaded rack file and the paths and credentials that belong to it. */
@@ -23,6 +25,7 @@ export interface LoadedRack {
   readonly directory: string;
   readonly stateDirectory: string;
   readonly identityPath: string;
+  readonly talosconfig?: TalosconfigChoice;
   /** The image cache shared by all racks. */
   readonly cacheDirectory: string;
   /** BMC credentials from the environment. */
@@ -37,7 +40,11 @@ export interface LoadedRack {
  */
 export async function loadRack(
   path: string,
-  flags: { readonly state?: string; readonly needsState?: false; readonly allowsMissingSecrets?: boolean },
+  flags: TalosconfigFlags & {
+    readonly state?: string;
+    readonly needsState?: false;
+    readonly allowsMissingSecrets?: boolean;
+  },
   {
     files,
     env,
@@ -65,10 +72,13 @@ export async function loadRack(
   const password = env['RACKWRIGHT_BMC_PASSWORD'];
   const keyId = env['RACKWRIGHT_BUCKET_KEY_ID'];
   const secret = env['RACKWRIGHT_BUCKET_SECRET'];
+  const complete = await withClassMachines(rackFile, stateDirectory, files);
+  const { spec } = complete;
   return {
     ...(user === undefined || password === undefined ? {} : { powerLogin: { user, password } }),
     ...(keyId === undefined || secret === undefined ? {} : { bucketLogin: { keyId, secret } }),
-    rackFile: await withClassMachines(rackFile, stateDirectory, files),
+    rackFile: complete,
+    talosconfig: { ...talosconfigChoiceOf(flags, { env, workingDirectory }, { directory, name: spec.name }), spec },
     directory,
     stateDirectory,
     identityPath: identityPathOf(env),

@@ -1,3 +1,4 @@
+import { rackPool } from '../../../rack/access/rack-pool.ts';
 import { clusterSecrets, probeTalosApi, readTalos } from '../../../rack/index.ts';
 import { refusingVip } from '../../../rack/machines/inventory/refusing-vip.ts';
 import type { TalosKeys } from '../../../talos/index.ts';
@@ -10,5 +11,7 @@ export function talosReader(place: LoadedRack | undefined, world: World) {
   // Decrypting the secrets and issuing a certificate costs more than reading a machine, so all reads share one result.
   let issued: Promise<TalosKeys | undefined> | undefined;
   const keys = async () => (issued ??= secrets?.keys());
-  return { read: refusingVip(readTalos({ keys }), place?.rackFile.spec), knock: probeTalosApi };
+  const spec = place?.rackFile.spec;
+  const pooled = spec && secrets && { pool: rackPool(spec, secrets, { maxIdle: 16 }) };
+  return { read: refusingVip(readTalos({ keys }, pooled), spec), knock: probeTalosApi };
 }

@@ -1,6 +1,13 @@
 import { dirname } from 'node:path';
 import type { Clock, Files, Random } from '../../../core/ports.ts';
-import { type CaCertificates, checkSecrets, type TalosKeys, type TalosSecrets } from '../../../talos/index.ts';
+import {
+  type CaCertificates,
+  checkSecrets,
+  type TalosKeys,
+  type TalosLogin,
+  type TalosSecrets,
+} from '../../../talos/index.ts';
+import { isExplicit, type TalosconfigChoice, talosconfigReader } from '../../access/read-talosconfig.ts';
 import { ensureIdentity, readIdentities, readPrivate } from './age-identities.ts';
 import { type CaRotation, trustingBoth } from './ca-rotation.ts';
 import { certificateList, certificatesOf, type EncryptedSecrets } from './certificate-list.ts';
@@ -26,8 +33,13 @@ export interface ClusterSecrets {
    * secrets.
    */
   encryptAndSave(secrets: TalosSecrets): Promise<void>;
-  /** An admin client certificate for the Talos API, issued once per process; `undefined` before `mint`. */
+  /**
+   * Credentials for the Talos API: an admin client certificate, issued once per process, or those of the talosconfig,
+   * which can change. `undefined` if there are neither.
+   */
   keys(): Promise<TalosKeys | undefined>;
+  /** The talosconfig that the last `keys` came from, if any. */
+  login(): TalosLogin | undefined;
   /** The CA rotation in progress, if any. Throws the same faults as `read`. */
   rotation(): Promise<CaRotation | undefined>;
   /** Stores the rotation encrypted. Pass `undefined` when it is finished, to discard the old key. */
@@ -39,12 +51,17 @@ export interface ClusterSecretsOptions {
   readonly path: string;
   /** The age key file, in the format of SOPS and age-keygen. It is created if missing. */
   readonly identityPath: string;
+  /** Used for `keys` if the operator asked for it, or if there are no secrets. */
+  readonly talosconfig?: TalosconfigChoice | undefined;
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
 }
 
-export function clusterSecrets({ path, identityPath, files, clock, random }: ClusterSecretsOptions): ClusterSecrets {
+export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
+  const { path, identityPath, talosconfig, files, clock, random } = options;
+  const readLogin = talosconfig && talosconfigReader(talosconfig, options);
+  let login: TalosLogin | undefined;
   let decrypted: TalosSecrets | undefined;
   let keysRequestedAt = 0;
   let keys: Promise<TalosKeys> | undefined;
@@ -123,9 +140,14 @@ export function clusterSecrets({ path, identityPath, files, clock, random }: Clu
       );
       keys = undefined;
     },
+    login: () => login,
     async keys() {
-      const secrets = await read();
-      if (secrets === undefined) return undefined;
+      const usesLogin = login !== undefined || (talosconfig !== undefined && isExplicit(talosconfig));
+      const secrets = usesLogin ? undefined : await read();
+      if (secrets === undefined) {
+        login = await readLogin?.();
+        return login?.keys;
+      }
       // After the clock is set back, the cached certificate and its CA may not be valid yet.
       if (clock.now().getTime() < keysRequestedAt) keys = undefined;
       keysRequestedAt = clock.now().getTime();

@@ -31,5 +31,5 @@ export const noSecrets = defineFault<{ rack: string; path: string }>('installer/
   title: ({ rack, path }) => `No secrets for cluster ${rack} found in ${path}`,
   state: () => 'Nothing was written.',
   remedy: () =>
-    'Install the cluster with rackwright up, import the secrets of an existing one with rackwright secrets import, or pass the right state directory with --state.',
+    'Import the secrets of an existing cluster with rackwright secrets import, pass the right state directory with --state, or install the cluster with rackwright up. Commands that have the option also work with --talosconfig.',
 });

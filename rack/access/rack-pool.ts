@@ -1,0 +1,24 @@
+import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { type HostPort, TalosPool } from '../../talos/index.ts';
+import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
+
+/**
+ * Creates the Talos connection pool of a rack. A machine of the rack file that cannot be dialled is reached through the
+ * control planes, or through the endpoints of the talosconfig in use, such as a load balancer.
+ */
+export function rackPool(
+  { machines }: Pick<RackSpec, 'machines'>,
+  secrets: Pick<ClusterSecrets, 'login'>,
+  { maxIdle, canProxy = () => true }: { readonly maxIdle?: number; readonly canProxy?: () => boolean } = {},
+): TalosPool {
+  const addresses = new Set(machines.map(({ address }) => address));
+  const controlPlanes: readonly HostPort[] = machines
+    .filter(({ role }) => role === 'controlplane')
+    .map(({ address }) => ({ address }));
+  const isOther = ({ address, port = 50_000 }: HostPort) => port !== 50_000 || !addresses.has(address);
+  return new TalosPool(maxIdle, (address) =>
+    addresses.has(address) && canProxy()
+      ? [...(secrets.login()?.endpoints.filter(isOther) ?? []), ...controlPlanes]
+      : [],
+  );
+}
