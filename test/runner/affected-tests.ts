@@ -16,6 +16,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^agent\/(recover|node)\//, /^test\/(sim\/recover\/|peers\/kwok\/restore|sim\/.*(reset|wipe))/],
   [/^agent\/(status|daemon)\//, /^test\/sim\/.*(status|agent|diff)/],
   [/^bin\/adapters\/sockets\/http\//, /^test\/.*(backup-bucket|platform\/(pin|push))/],
+  [/^rack\/file\//, /^test\/(peers\/sops|sim\/install\/site-examples)/],
   [/^agent\/rotate\//, /^test\/sim\/.*rotate/],
   [/^docs\/runbooks\//, /^test\/sim\/recover\//],
 ];
