@@ -82,7 +82,19 @@ export interface Disk {
   readonly layout?: readonly DiskVolume[];
   /** The disk has not been probed yet, so empty `signatures` do not mean that it is blank. */
   readonly isUnprobed?: boolean;
+  /** Set for a software RAID array: its name without the host, and the kernel names of its members. */
+  readonly array?: { readonly name: string; readonly members: readonly string[] };
 }
+
+/** The disk that Talos is installed on. With `mirror`, it is installed on a RAID 1 array of both. */
+export type InstallDisk = Disk & { readonly mirror?: Disk };
+
+/** The disks that an install writes. */
+export const writtenDisks = (disk: InstallDisk): readonly Disk[] =>
+  disk.mirror === undefined ? [disk] : [disk, disk.mirror];
+
+/** The name of the RAID array of a mirrored system disk. */
+export const systemArrayName = 'rackwright-system';
 
 export interface Link {
   readonly name: string;
@@ -140,6 +152,8 @@ export interface Hardware {
   readonly memory?: { readonly totalMiB: number; readonly modules: readonly MemoryModule[] };
   readonly firmwareMode?: 'uefi' | 'bios';
   readonly secureBoot?: boolean;
+  /** Whether it has a TPM 2.0. Read only with Secure Boot, without which Talos does not use one. */
+  readonly hasTpm?: boolean;
   /** The switch ports that it is cabled to, from LLDP. */
   readonly switchPorts?: readonly { readonly link: string; readonly switch: string; readonly port: string }[];
 }

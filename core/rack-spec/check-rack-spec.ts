@@ -3,6 +3,7 @@ import { checkBoot } from './checks/check-boot.ts';
 import { checkBootMethod } from './checks/check-boot-method.ts';
 import { checkEncryption, checkImages } from './checks/check-images.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
+import { checkMirrorDisks } from './checks/check-mirror-disks.ts';
 import { checkPower } from './checks/check-power.ts';
 import { checkDualStack, checkEndpoint } from './checks/check-routing.ts';
 import { checkPools, checkStorageSettings } from './checks/check-storage.ts';
@@ -17,6 +18,7 @@ const checks = [
   checkVersions,
   checkImages,
   checkEncryption,
+  checkMirrorDisks,
   checkSubnet,
   checkEndpoint,
   checkDualStack,

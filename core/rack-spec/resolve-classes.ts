@@ -17,13 +17,15 @@ export const classOf = (
 
 /** Fills the unset keys of an entry from its class. `network`, `failureDomain` and `boot` are merged key by key. */
 export function resolveMachineClass(entry: MachineEntry, of: ClassSpec | undefined): MachineSpec {
-  const { role, disk, storage, network, failureDomain, boot, ...own } = entry;
+  const { role, disk, mirrorDisk = of?.mirrorDisk, storage, network, failureDomain, boot, ...own } = entry;
   const written = { storage: storage ?? of?.storage };
   const pools = poolsOf(written);
+  const first = disk ?? of?.disk;
+  const install = first && { ...first, ...(mirrorDisk && { mirror: mirrorDisk }) };
   return {
     ...inheritedKeys(of),
     ...own,
-    ...requiredKeys(role ?? of?.role, disk ?? of?.disk, written.storage && pools.flatMap(({ disks }) => disks)),
+    ...requiredKeys(role ?? of?.role, install, written.storage && pools.flatMap(({ disks }) => disks)),
     ...(declaresPools(written) && { pools }),
     ...mergeKey('network', of?.network, network),
     ...mergeKey('failureDomain', of?.failureDomain, failureDomain),

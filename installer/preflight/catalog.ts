@@ -1,10 +1,12 @@
 import { addressChecks } from './address-checks.ts';
 import type { MachineCheck, RackCheck } from './check.ts';
 import { diskChecks } from './disk-checks.ts';
+import { encryptionChecks } from './encryption-checks.ts';
 import { hardwareChecks } from './hardware-checks.ts';
 import { identityChecks } from './identity-checks.ts';
 import { imageChecks } from './image-checks.ts';
 import { linkChecks } from './link-checks.ts';
+import { mirrorCheck } from './mirror-check.ts';
 import { rackChecks } from './rack-checks.ts';
 
 /** All preflight checks of a machine, in display order. Released ids never change. */
@@ -13,6 +15,8 @@ export const machineChecks: readonly MachineCheck[] = [
   ...hardwareChecks,
   ...imageChecks,
   ...diskChecks,
+  mirrorCheck,
+  ...encryptionChecks,
   ...linkChecks,
   ...addressChecks,
 ];

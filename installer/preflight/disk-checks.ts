@@ -1,4 +1,4 @@
-import type { Disk } from '../../core/machines/machine.ts';
+import { type Disk, writtenDisks } from '../../core/machines/machine.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
@@ -26,7 +26,7 @@ const gigabyte = 1_000_000_000;
 const probeTimeout: Millis = minutes(10);
 
 /**
- * Applies a check to the install disk. If the selector does not resolve to one disk, the `install-disk` check reports
+ * Applies a check to the install disk and its mirror, and returns the worse result. If the selector does not resolve to one disk, the `install-disk` check reports
  * that.
  */
 const ofInstallDisk =
@@ -35,7 +35,11 @@ const ofInstallDisk =
     const { entry, talos } = subject;
     if (talos === undefined) return notReachableYet(entry.name);
     const choice = resolveDisk(entry.disk, talos.disks);
-    if (choice.kind === 'one' || choice.kind === 'nameless') return evaluate(choice.disk, subject);
+    if (choice.kind === 'one' || choice.kind === 'nameless') {
+      const findings = writtenDisks(choice.disk).map((disk) => evaluate(disk, subject));
+      const [worst] = ['fail', 'pending', 'unknown'].flatMap((one) => findings.filter(({ status }) => status === one));
+      return worst ?? pass(findings.map(({ says }) => says).join(' '));
+    }
     return unknown(
       `The selector does not resolve to one install disk (${choice.kind}).`,
       'See the install-disk check.',
@@ -141,7 +145,11 @@ export const diskChecks: readonly MachineCheck[] = [
       const kindsOn = ({ signatures }: Disk) =>
         signatures.flatMap((one) => multiDiskSignature.exec(one)?.[1]?.toLowerCase() ?? []);
       const own = new Set(kindsOn(disk));
-      const others = disks.filter((other) => other.name !== disk.name && kindsOn(other).some((kind) => own.has(kind)));
+      const choice = resolveDisk(subject.entry.disk, disks);
+      const written = writtenDisks(choice.kind === 'one' ? choice.disk : disk).map(({ name }) => name);
+      const others = disks.filter(
+        (other) => !written.includes(other.name) && kindsOn(other).some((kind) => own.has(kind)),
+      );
       if (others.length === 0 && own.size > 0 && unprobedPaths(disks) !== '') return unprobed(disks);
       if (others.length === 0) return pass(`No other disk shares an array or a volume group with ${disk.path}.`);
       return fail(
@@ -182,7 +190,8 @@ export const diskChecks: readonly MachineCheck[] = [
       const choice = resolveDisk(entry.disk, disks);
       if (choice.kind !== 'one') return unknown('The install disk is not known.', 'See the install-disk check.');
       const missing = (entry.storage ?? []).find((wish) => storageDisks([wish], disks).length === 0);
-      const others = disks.filter(({ name, transport }) => name !== choice.disk.name && transport !== undefined);
+      const written = writtenDisks(choice.disk).map(({ name }) => name);
+      const others = disks.filter(({ name, transport }) => !written.includes(name) && transport !== undefined);
       const list = others.map(renderDisk).join('; ') || 'no other disk';
       return missing === undefined
         ? pass(`Not written: ${list}.`)

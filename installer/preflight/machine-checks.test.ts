@@ -35,7 +35,35 @@ const clock = { kind: 'told', aheadOfUs: 0, roundTrip: 4, itsServer: { name: 's'
 /** For each check: inputs that make it fail, pass and be unknown, and the expected message. */
 const unread = disk('D', { name: 'sdb', path: '/dev/sdb', isUnprobed: true });
 
+const mirrored = (...more: ReturnType<typeof disk>[]): Change => ({
+  entry: { disk: { serial: 'A', mirror: { maxSizeGB: 2000 } } },
+  talos: { disks: [disk('A'), disk('B', { name: 'sdb', path: '/dev/sdb' }), ...more] },
+});
+const array = (name: string, ...members: string[]) => {
+  const { transport: _, serial: __, ...bare } = disk('', { name: 'md127', path: '/dev/md127' });
+  return { ...bare, array: { name, members } };
+};
+const [tpm, kms] = [{ encryption: { tpm: true } }, { encryption: { kms: 'https://kms.example:4050' } }] as const;
+
 const cases: readonly (readonly [string, Status, Change, RegExp])[] = [
+  ['mirror-disk', 'pass', mirrored(), /\/dev\/sdb/],
+  ['mirror-disk', 'pass', mirrored(array('rackwright-system', disk('A').name, 'sdb')), /\/dev\/sdb/],
+  ['mirror-disk', 'fail', mirrored(array('home', disk('A').name, 'sdb')), /md127/],
+  ['mirror-disk', 'fail', mirrored(array('rackwright-system', 'sdb')), /md127/],
+  ['mirror-disk', 'fail', mirrored(disk('C', { name: 'sdc' })), /several/],
+  ['mirror-disk', 'unknown', { ...mirrored(), talos: { disks: [] } }, /./],
+  [
+    'install-disk-fixed',
+    'fail',
+    { ...mirrored(), talos: { disks: [disk('A'), disk('B', { name: 'sdb', path: '/dev/sdb', transport: 'usb' })] } },
+    /\/dev\/sdb/,
+  ],
+  ['tpm', 'pass', { entry: tpm, talos: { hardware: { hasTpm: true } } }, /TPM/],
+  ['tpm', 'fail', { entry: tpm, talos: { hardware: { hasTpm: false } } }, /TPM/],
+  ['tpm', 'unknown', { entry: tpm }, /TPM/],
+  ['kms', 'pass', { entry: kms, probes: { kms: { kind: 'responds' } } }, /kms\.example/],
+  ['kms', 'fail', { entry: kms, probes: { kms: { kind: 'refused', why: 'ECONNREFUSED' } } }, /ECONNREFUSED/],
+  ['kms', 'unknown', { entry: kms, probes: { kms: { kind: 'unknown', why: 'ENOTFOUND' } } }, /ENOTFOUND/],
   ['reachable', 'pass', {}, /Talos v1.13.9 is reachable at 10.0.0.101/],
   ['reachable', 'fail', { talos: { mode: 'configured', stage: 'running' } }, /is already configured/],
   [

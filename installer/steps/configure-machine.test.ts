@@ -72,7 +72,7 @@ describe('configureMachine', () => {
   });
 
   it('sends nothing when the link for the address is ambiguous', async () => {
-    const client = { applyConfiguration: () => Promise.reject(new Error('sent')) };
+    const client = { applyConfiguration: () => Promise.reject(new Error('sent')) } as unknown as TalosClient;
     const unsafe = job('serial S1', disk('sda', 'S1'));
     await expect(configureMachine(unsafe, client, new AbortController().signal)).rejects.toMatchObject({
       code: 'installer/no-link',

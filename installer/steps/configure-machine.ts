@@ -1,7 +1,7 @@
 import { defineFault } from '../../core/fault.ts';
-import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
+import { type Disk, type TalosObservation, writtenDisks } from '../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { type DiskId, resolveDisk } from '../../rack/machines/matching/resolve-disk.ts';
+import { arrayOf, type DiskId, resolveDisk, systemIdOf } from '../../rack/machines/matching/resolve-disk.ts';
 import { resolveLinks } from '../../rack/machines/matching/resolve-links.ts';
 import {
   contractOf,
@@ -39,7 +39,7 @@ export interface ConfigureMachine {
  */
 export async function configureMachine(
   { spec, entry, observation, secrets, approved, recordDiskLayout, recordConfig }: ConfigureMachine,
-  client: Pick<TalosClient, 'applyConfiguration'>,
+  client: Pick<TalosClient, 'applyConfiguration' | 'wipeDevices'>,
   signal: AbortSignal,
 ): Promise<void> {
   const choice = resolveDisk(entry.disk, observation.disks);
@@ -51,7 +51,20 @@ export async function configureMachine(
   const config = renderMachineConfig({ spec, machine: entry, secrets, installDisk: choice.disk, ...links });
   const [problem] = validateConfig(config, { minor: contractOf(spec.talos.version), machine: observation });
   if (problem !== undefined) throw configInvalid({ name: entry.name, where: problem.path, why: problem.message });
-  await recordDiskLayout(choice.disk, choice.id);
+  for (const disk of writtenDisks(choice.disk))
+    await recordDiskLayout(
+      disk,
+      disk.name === choice.disk.name ? choice.id : (systemIdOf(disk, observation.disks) ?? choice.id),
+    );
   await recordConfig(config);
+  // Talos takes no partitioned disk into an array. It reuses an array that is already assembled.
+  const used = writtenDisks(choice.disk).filter(
+    (disk) => disk.signatures.length > 0 && arrayOf(disk, observation.disks) === undefined,
+  );
+  if (choice.disk.mirror !== undefined && used.length > 0)
+    await client.wipeDevices(
+      used.map(({ name }) => ({ name })),
+      { signal },
+    );
   await client.applyConfiguration({ config, mode: 'AUTO' }, { signal });
 }

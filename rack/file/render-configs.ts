@@ -1,7 +1,7 @@
 import { defineFault, Fault } from '../../core/fault.ts';
-import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
+import type { Disk, InstallDisk, TalosObservation } from '../../core/machines/machine.ts';
 import type { KnownMachine } from '../../core/machines/rack.ts';
-import type { LinkSelector, MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import type { DiskMatch, LinkSelector, MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import {
   type MachineConfigRequest,
   placeholder,
@@ -50,17 +50,20 @@ export function renderConfigs(spec: RackSpec, name: string | undefined, real?: R
     const { installDisk, link, members, ports, bondMembers } = request;
     const isUnknown = (value: unknown) => JSON.stringify(value).includes(placeholder);
     const unknown = [
-      ...(isUnknown([installDisk.serial]) ? ['the install disk'] : []),
+      ...(isUnknown([installDisk.serial, installDisk.mirror?.serial]) ? ['the install disk'] : []),
       ...(isUnknown([link, members, ports, bondMembers]) ? ['link names'] : []),
     ];
     return { name: machine.name, text, unknown };
   });
 }
 
-function diskOf({ disk }: MachineSpec, observation: TalosObservation | undefined): Disk {
+function diskOf({ disk }: MachineSpec, observation: TalosObservation | undefined): InstallDisk {
   const choice = resolveDisk(disk, observation?.disks ?? []);
   if (choice.kind === 'one') return choice.disk;
-  const { wwid, serial = wwid === undefined ? placeholder : undefined } = disk;
+  return { ...unreadDisk(disk), ...(disk.mirror && { mirror: unreadDisk(disk.mirror) }) };
+}
+
+function unreadDisk({ wwid, serial = wwid === undefined ? placeholder : undefined }: DiskMatch): Disk {
   const unread = {
     name: placeholder,
     path: '',

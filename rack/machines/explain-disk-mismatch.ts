@@ -44,7 +44,7 @@ export function explainDiskMismatch(selector: DiskSelector, disks: readonly Disk
 }
 
 /** Formats a selector: `wwid naa.5000c500a1b2c3d4`, `transport sata, minSizeGB 900`. */
-export const renderDiskSelector = ({ except: _, ...selector }: DiskSelector): string =>
+export const renderDiskSelector = ({ except: _, mirror: __, ...selector }: DiskSelector): string =>
   Object.entries(selector)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key} ${String(value)}`)

@@ -1,6 +1,6 @@
 import type { Emit } from '../../core/event.ts';
 import { defineFault } from '../../core/fault.ts';
-import type { Disk } from '../../core/machines/machine.ts';
+import { type InstallDisk, writtenDisks } from '../../core/machines/machine.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import type { Memory } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
@@ -84,7 +84,7 @@ export async function approvePlan(
   const approved = memory.approvedDisks();
   const last = memory.lastPlan();
   const planned = new Map(plan.machines.map((machine) => [machine.name, identityOf(machine)]));
-  const isCovered = ([name, { disk, id }]: readonly [string, { disk: Disk; id: DiskId }]) => {
+  const isCovered = ([name, { disk, id }]: readonly [string, { disk: InstallDisk; id: DiskId }]) => {
     const known = approved.get(name);
     const isSame = known?.id === id && known.machine !== undefined && known.machine === planned.get(name);
     return isSame && (known.found === foundOn(disk) || memory.installOf(name).isUncertain);
@@ -102,7 +102,9 @@ export async function approvePlan(
   if (changed.length > 0) emit({ type: 'plan.doubted', reason: certificateChangedWarning(changed) });
   const hasNoNewCertificates = Object.keys(certificates.fingerprints).length === 0;
   const isAlreadyApproved = [...disks].every(isCovered) && old.length === 0 && hasNoNewCertificates;
-  const losing = [...disks].filter(([, { disk }]) => disk.signatures.length > 0).map(([name]) => name);
+  const losing = [...disks]
+    .filter(([, { disk }]) => writtenDisks(disk).some(({ signatures }) => signatures.length > 0))
+    .map(([name]) => name);
   const by = isAlreadyApproved ? 'an earlier run' : await requestApproval(plan, losing, approval);
   if (by === 'flags' && claimed.length > 0) throw notCompared({ names: claimed });
   // Earlier disk approvals are left as they are, but a changed plan digest or changed settings are still recorded.
@@ -131,7 +133,10 @@ const approvalExpiredWarning = (names: readonly string[]) =>
 const certificateChangedWarning = (names: readonly string[]) =>
   `${names.join(', ')} presented a different certificate when the plan was approved. Talos issues a new one on each boot, address change and clock change, but this could also be a different machine.`;
 
-export const foundOn = ({ signatures }: Disk) => (signatures.length === 0 ? 'nothing' : signatures.join(', '));
+export const foundOn = (disk: InstallDisk): string =>
+  writtenDisks(disk)
+    .map(({ signatures }) => (signatures.length === 0 ? 'nothing' : signatures.join(', ')))
+    .join('; on its mirror ');
 
 /** The machine's identity, role and address. An identical disk in another machine is a different disk. */
 const identityOf = ({ role, address, uuid = 'none', macs }: PlannedMachine) =>

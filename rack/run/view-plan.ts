@@ -1,5 +1,5 @@
 import { sha256Hex } from '../../core/journal/journal.ts';
-import type { Disk } from '../../core/machines/machine.ts';
+import type { Disk, InstallDisk } from '../../core/machines/machine.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
 import type { PlannedDisk, PlannedMachine, PlannedPartition, PlanView } from '../../core/plan/plan-view.ts';
@@ -11,7 +11,7 @@ import type { RackMemory } from '../memory/rack-memory.ts';
 import { estimatedMinutes, estimatePlan, type MeasuredMinutes } from './estimate-steps.ts';
 
 /** The disks that a plan writes, by machine. The operator approves them and the journal records them. */
-export type DisksToWrite = ReadonlyMap<string, { readonly disk: Disk; readonly id: DiskId }>;
+export type DisksToWrite = ReadonlyMap<string, { readonly disk: InstallDisk; readonly id: DiskId }>;
 
 /** Resolves the install disk of each machine in maintenance mode. Machines that run from disk are not written. */
 export function disksToWrite(spec: RackSpec, rack: Rack, memory: Pick<RackMemory, 'installOf'>): DisksToWrite {
@@ -65,7 +65,7 @@ export async function viewPlan(
     const resolution = resolveMachine(entry, spec, rack);
     const machine = resolution.kind === 'found' ? resolution.machine : undefined;
     const chosen = disks.get(entry.name);
-    const others = otherDisks?.get(entry.name) ?? [];
+    const others = [chosen?.disk.mirror ?? [], (otherDisks?.get(entry.name) ?? []).map(({ disk }) => disk)].flat();
     const partition = partitions?.get(entry.name);
     const blockedBy = blocked.get(entry.name);
     const fingerprint = machine?.talos?.fingerprint;
@@ -78,7 +78,7 @@ export async function viewPlan(
       ...(machine?.uuid === undefined ? {} : { uuid: machine.uuid }),
       ...(fingerprint === undefined ? {} : { fingerprint }),
       ...(chosen === undefined ? {} : { writes: viewDisk(chosen.disk) }),
-      ...(others.length === 0 ? {} : { pool: others.map(({ disk }) => viewDisk(disk)) }),
+      ...(others.length === 0 ? {} : { pool: others.map(viewDisk) }),
       ...(partition === undefined ? {} : { wipesPartition: partition }),
       ...(blockedBy === undefined ? {} : { blockedBy }),
     };

@@ -38,6 +38,7 @@ export function applyConfiguration(node: TalosNode, request: ApplyConfigurationR
   if (
     node.systemDisk?.install?.config === undefined &&
     installDisk !== undefined &&
+    config.arrays.length === 0 &&
     matchDisk(installDisk, node.host.disks) === undefined
   ) {
     throw invalid(['no disk matches the install disk selector']);

@@ -1,3 +1,4 @@
+import { type ArrayConfig, arrayShape } from '../disk/assemble-arrays.ts';
 import type { InstallDiskSpec } from '../disk/match-disk.ts';
 import { talosMinor } from '../node/talos-release.ts';
 import { readDocuments } from './node-config-documents.ts';
@@ -14,6 +15,7 @@ export interface NodeConfig {
   readonly certSans: readonly string[];
   /** `undefined`: the node derives a name from its hardware, as with `auto: stable`. */
   readonly hostname: string | undefined;
+  readonly arrays: readonly ArrayConfig[];
   /** `undefined`: the node does not install automatically (1.14). */
   readonly install: { readonly image: string | undefined; readonly disk: InstallDiskSpec } | undefined;
   readonly addresses: readonly { readonly link: string; readonly cidr: string }[];
@@ -141,6 +143,7 @@ export function readNodeConfig(
       certSans: machine.certSANs ?? [],
       hostname: typeof hostname === 'string' ? hostname : undefined,
       install,
+      arrays: ofKind('RAIDArrayConfig').flatMap((document) => arrayShape.safeParse(document).data ?? []),
       addresses,
       vip: typeof vip === 'string' ? vip : undefined,
       linksDown: ofKind('LinkConfig').flatMap(({ name, up }) => (up === false ? [String(name)] : [])),

@@ -33,14 +33,16 @@ export function parseInstallDisk(install: {
 /**
  * The first matching disk, as Talos selects it. Disks without a transport (loop, device mapper) never match a selector.
  */
-export function matchDisk<Disk extends { readonly hardware: DiskScenario }>(
+export function matchDisk<Disk extends { readonly hardware: DiskScenario; readonly symlinks?: readonly string[] }>(
   spec: InstallDiskSpec,
   disks: readonly Disk[],
 ): Disk | undefined {
-  if (spec.kind === 'path') return disks.find(({ hardware }) => hardware.path === spec.path);
+  if (spec.kind === 'path')
+    return disks.find(({ hardware, symlinks }) => hardware.path === spec.path || symlinks?.includes(spec.path));
   if (spec.kind === 'expression') {
     return disks.find(
-      ({ hardware }) => evaluate(spec.expression, { disk: celDisk(hardware), system_disk: false }) === true,
+      ({ hardware, symlinks = [] }) =>
+        evaluate(spec.expression, { disk: { ...celDisk(hardware), symlinks }, system_disk: false }) === true,
     );
   }
   return disks.find(

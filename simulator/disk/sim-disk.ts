@@ -45,6 +45,8 @@ export class SimDisk {
   layout: { readonly thinPool?: string | undefined; readonly zpool?: string; readonly isMirror?: boolean } = {};
   /** The disk is in a volume group but holds no volume. */
   isUnused = false;
+  /** Set for a software RAID array, which Talos lists as a disk without a transport. */
+  array: { readonly name: string; readonly members: readonly SimDisk[] } | undefined;
 
   constructor(hardware: DiskScenario) {
     this.hardware = hardware;
@@ -118,6 +120,14 @@ export class SimDisk {
     }
     // Without a boot loader the machine falls back to network boot; the other partitions remain readable.
     if (label === 'EFI' || label === 'BOOT') this.isBootable = false;
+  }
+
+  get symlinks(): readonly string[] {
+    return [
+      this.array === undefined
+        ? `/dev/disk/by-path/${this.hardware.name}`
+        : `/dev/disk/by-id/md-name-talos:${this.array.name}`,
+    ];
   }
 
   /** Kernel name of its nth partition: `sda1`, `nvme0n1p1`. */

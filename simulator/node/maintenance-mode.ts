@@ -4,6 +4,7 @@ import { defaultInstaller, schematicOf, versionOf } from '../api/image-store.ts'
 import { phases, Sequence } from '../api/sequence.ts';
 import { listenConfigured, listenTalos } from '../api/talos-listener.ts';
 import type { NodeConfig } from '../config/node-config.ts';
+import { assembleArrays } from '../disk/assemble-arrays.ts';
 import { matchDisk } from '../disk/match-disk.ts';
 import { networkOf } from '../network/node-network.ts';
 import { fingerprintOf, maintenanceIdentity } from '../sim-pki.ts';
@@ -87,6 +88,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
     const version = versionOf(image);
     if (version === undefined || host.strikes('install-fails'))
       return await fail(`failed to pull image "${image}": not found`);
+    host.disks.push(...assembleArrays(config.arrays, host.disks));
     const target = matchDisk(config.install.disk, host.disks);
     if (target === undefined) return await fail('no disk matches the install disk selector');
     node.say(`installing Talos to ${target.hardware.path}`);

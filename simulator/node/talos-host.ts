@@ -10,7 +10,7 @@ import type { MachineTime } from '../time/machine-time.ts';
 /** The machine that a simulated Talos runs on. */
 export interface TalosHost {
   readonly machine: MachineScenario;
-  readonly disks: readonly SimDisk[];
+  readonly disks: SimDisk[];
   readonly prefixLength: number;
   /** The machine's own clock, which may be skewed. */
   readonly clock: Clock;

@@ -22,7 +22,7 @@ export function diskResources(disks: readonly SimDisk[]): NodeResource[] {
   ];
 }
 
-function diskSpec({ hardware }: SimDisk): object {
+function diskSpec({ hardware, array, symlinks }: SimDisk): object {
   return {
     dev_path: hardware.path,
     size: hardware.sizeBytes,
@@ -31,14 +31,14 @@ function diskSpec({ hardware }: SimDisk): object {
     sector_size: 512,
     readonly: false,
     cdrom: false,
-    model: hardware.model,
+    ...(array === undefined && { model: hardware.model, transport: hardware.transport }),
     ...(hardware.serial === undefined ? {} : { serial: hardware.serial }),
     ...(hardware.wwid === undefined ? {} : { wwid: hardware.wwid }),
     bus_path: `/pci0000:00/${hardware.name}`,
     sub_system: '/sys/class/block',
-    transport: hardware.transport,
     ...(hardware.rotational ? { rotational: true } : {}),
-    symlinks: [`/dev/disk/by-path/${hardware.name}`],
+    symlinks,
+    ...(array && { secondary_disks: array.members.map((member) => member.hardware.name) }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { systemArrayName } from '../../core/machines/machine.ts';
 import { type ConfigDocument, identityOf, nodeAt } from '../document/config-document.ts';
 import { componentImagePaths, setAt } from './component-images.ts';
 
@@ -5,6 +6,8 @@ import { componentImagePaths, setAt } from './component-images.ts';
 interface PreservedValue {
   /** Document kind; empty for the main document. */
   readonly kind: string;
+  /** Limits the row to the document of this name. */
+  readonly name?: string;
   /** Empty for the whole document. */
   readonly path: readonly string[];
 }
@@ -16,6 +19,8 @@ interface PreservedValue {
 const preservedValues: readonly PreservedValue[] = [
   ...['disk', 'diskSelector', 'image', 'wipe'].map((key) => ({ kind: '', path: ['machine', 'install', key] })),
   { kind: 'UnattendedInstallConfig', path: [] },
+  // Talos overwrites any disk that a changed selector matches.
+  { kind: 'RAIDArrayConfig', name: systemArrayName, path: [] },
   ...componentImagePaths,
 ];
 
@@ -26,7 +31,9 @@ export const preserveLiveValues = (
 ): readonly ConfigDocument[] =>
   wanted.flatMap((document) => {
     const now = running.find((one) => identityOf(one) === identityOf(document));
-    const rows = preservedValues.filter(({ kind }) => kind === document.kind);
+    const rows = preservedValues.filter(
+      ({ kind, name = document.name }) => kind === document.kind && name === document.name,
+    );
     if (rows.some(({ path }) => path.length === 0)) return now === undefined ? [] : [now];
     for (const { path } of now === undefined ? [] : rows) setAt(document.root, path, now && nodeAt(now.root, ...path));
     return [document];

@@ -1,4 +1,4 @@
-import type { Disk } from '../../core/machines/machine.ts';
+import type { InstallDisk } from '../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { TalosContract } from '../document/talos-contract.ts';
 import type { TalosSecrets } from '../keys/secrets/talos-secrets.ts';
@@ -10,7 +10,7 @@ export interface MachineConfigRequest {
   readonly machine: MachineSpec;
   readonly secrets: TalosSecrets;
   /** The install disk, as observed on this machine. */
-  readonly installDisk: Disk;
+  readonly installDisk: InstallDisk;
   /** Kernel name of the physical link that gets the machine's address, unless a bond does. */
   readonly link: string;
   /** Kernel names of the bond members. */

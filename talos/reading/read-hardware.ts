@@ -84,6 +84,10 @@ export async function readHardware(
   const firmwareMode = isUefi
     ? 'uefi'
     : await attempt('firmwareMode', () => firmwareModeOf(client, options), '/sys/firmware cannot be listed');
+  const hasTpm =
+    security?.secureBoot === true
+      ? await attempt('tpm', () => findTpm(client, options), 'it cannot be listed')
+      : undefined;
   if (system === undefined) unknown.push({ fact: 'system', why: 'the board has no SMBIOS system information' });
   if (security !== undefined && security.secureBoot === undefined) {
     unknown.push({ fact: 'secureBoot', why: 'Talos does not report it' });
@@ -95,6 +99,7 @@ export async function readHardware(
       ...(memory === undefined ? {} : { memory: { totalMiB: totalOf(memory), modules: memory } }),
       ...(firmwareMode === undefined ? {} : { firmwareMode }),
       ...(security?.secureBoot === undefined ? {} : { secureBoot: security.secureBoot }),
+      ...(hasTpm === undefined ? {} : { hasTpm }),
     },
     ...(image === undefined ? {} : { image }),
     unknown: unknown.sort((a, b) => (a.fact < b.fact ? -1 : 1)),
@@ -112,6 +117,12 @@ async function firmwareModeOf(client: TalosClient, options: CallOptions): Promis
   }
   if (found.size === 0) return undefined;
   return found.has('efi') ? 'uefi' : 'bios';
+}
+
+/** The kernel has a resource manager device only for a TPM 2.0. Talos seals its keys through that device. */
+async function findTpm(client: TalosClient, options: CallOptions): Promise<boolean> {
+  const found = await Array.fromAsync(client.listFiles({ root: '/sys/class/tpmrm' }, options));
+  return found.some(({ relativePath }) => relativePath.startsWith('tpmrm'));
 }
 
 export function systemOf(

@@ -188,7 +188,10 @@ function diskOf({ id, spec }: DiskResource): Omit<Disk, 'signatures'> {
     .flatMap((link) => /^\/dev\/disk\/by-path\/([\w:.-]{1,200})$/.exec(link)?.[1] ?? [])
     .toSorted()
     .at(-1);
+  const members = /^md\d/.test(id) ? spec.secondary_disks : [];
+  const arrayName = spec.symlinks.flatMap((link) => /\/md-name-(?:.*:)?(.+)$/.exec(link)?.[1] ?? [])[0] ?? '';
   return {
+    ...(members.length > 0 && { array: { name: arrayName, members }, model: `RAID of ${members.join(', ')}` }),
     name: id,
     path,
     sizeBytes: BigInt(size),

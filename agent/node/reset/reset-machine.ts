@@ -4,7 +4,7 @@ import { blocked, defineStep, done, type Step, todo } from '../../../core/plan/s
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
-import { type DiskId, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
+import { type DiskId, isCoveredBy, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
 import { decodeMachineHistory, encodeMachineSnapshot, resetStepId } from '../../../rack/memory/machine-history.ts';
 import { drbdDevices, unprobedDrbdCandidate } from '../../disruption/gates/drbd-devices.ts';
 import { decodeOtherDisks, encodeOtherDisks, type WipedDisk } from './other-wiped-disks.ts';
@@ -136,7 +136,7 @@ export function systemDiskId({ disks, systemDisk }: TalosObservation): DiskId | 
 function describeLeftovers({ systemDisk, disks, leftovers }: TalosObservation, wiped?: string): string | undefined {
   if (systemDisk !== undefined) return `with Talos still on ${systemDisk}`;
   const concerned = disks.filter((disk) =>
-    wiped === undefined ? !disk.readOnly && disk.transport !== undefined : systemIdOf(disk, disks) === wiped,
+    wiped === undefined ? !disk.readOnly && disk.transport !== undefined : isCoveredBy(wiped, disk, disks),
   );
   if (wiped !== undefined && concerned.length === 0) return `but does not list the wiped disk ${wiped}`;
   const unread = concerned.find(({ isUnprobed }) => isUnprobed);

@@ -6,7 +6,7 @@ import { minutes } from '../../../core/values/millis.ts';
 import { diskChanged } from '../../../installer/steps/installer-faults.ts';
 import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import type { FindMachine } from '../../../rack/machines/matching/find-machine.ts';
-import { type DiskId, idOf } from '../../../rack/machines/matching/resolve-disk.ts';
+import { type DiskId, idOf, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
 
 const runsFromDisk = defineFault<{ name: string; stage: string }>('installer/wipe-of-running', {
   kind: 'operator',
@@ -38,7 +38,7 @@ export function oldDiskOf(name: string, { mode, stage, systemDisk, disks }: Talo
   if (mode !== 'maintenance') throw runsFromDisk({ name, stage });
   const disk = disks.find((one) => one.name === systemDisk);
   if (disk === undefined) return undefined;
-  const id = idOf(disk, disks);
+  const id = disk.array === undefined ? idOf(disk, disks) : systemIdOf(disk, disks);
   if (id === undefined) throw oldDiskUnidentifiable({ name, disk: disk.path });
   return { disk, id };
 }

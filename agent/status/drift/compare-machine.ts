@@ -1,7 +1,7 @@
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
-import { renderDisk, resolveDisk } from '../../../rack/machines/matching/resolve-disk.ts';
+import { renderDisk, resolveDisk, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
 import { resolveLinks } from '../../../rack/machines/matching/resolve-links.ts';
 import { runsTarget, systemName, systemOf, upgradeTarget } from '../../../rack/machines/upgrade-target.ts';
 import { isChangedElsewhere, type SentConfig } from '../../../rack/memory/sent-config.ts';
@@ -102,7 +102,9 @@ function compareSystem(spec: RackSpec, entry: MachineSpec, observation: TalosObs
 /** Compares the system disk with the selector. A selector that matches no disk, or several, is not drift. */
 function compareDisk({ disk }: MachineSpec, { disks, systemDisk }: TalosObservation): readonly Difference[] {
   const [choice, runs] = [resolveDisk(disk, disks), disks.find(({ name }) => name === systemDisk)];
-  if (choice.kind !== 'one' || runs === undefined || choice.disk.name === runs.name) return [];
+  if (choice.kind !== 'one' || runs === undefined) return [];
+  if (choice.disk.mirror === undefined ? choice.disk.name === runs.name : choice.id === systemIdOf(runs, disks))
+    return [];
   const because = 'the install disk cannot be changed without reinstalling';
   return [
     {

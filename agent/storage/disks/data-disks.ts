@@ -62,7 +62,10 @@ export function resolveDataDisks({ name, storage = [] }: MachineSpec, observatio
 
 /** Conditions under which a disk must never be written. The first match is reported. */
 const writeBlockers: readonly ((disk: Disk, observation: DiskObservation) => string | undefined)[] = [
-  ({ name }, { talos }) => (name === talos.systemDisk ? 'is the Talos system disk' : undefined),
+  ({ name }, { talos: { disks, systemDisk } }) =>
+    name === systemDisk || disks.some((one) => one.name === systemDisk && one.array?.members.includes(name))
+      ? 'is the Talos system disk'
+      : undefined,
   ({ transport = '' }) =>
     ['usb', 'mmc', 'iscsi'].includes(transport) ? `is attached by ${transport} and may be disconnected` : undefined,
   ({ wwid = '' }, { elsewhere }) =>

@@ -5,7 +5,7 @@ import { classOf } from '../resolve-classes.ts';
 import { talosOf } from '../talos-of.ts';
 import type { ReportIssue } from './report-issue.ts';
 
-const ownersOf = ({ classes = {}, machines }: RackFileSpec) => [
+export const ownersOf = ({ classes = {}, machines }: RackFileSpec) => [
   ...Object.entries(classes).map(([name, owner]) => ({ owner, path: ['classes', name] })),
   ...machines.map((owner, at) => ({ owner, path: ['machines', at] })),
 ];

@@ -48,4 +48,8 @@ export const diskSelector = diskMatchKeys
 export type DiskMatch = z.output<typeof diskSelector>;
 
 /** Selects the install disk. Disks that match `except`, the machine's storage disks, are excluded. */
-export type DiskSelector = DiskMatch & { readonly except?: readonly DiskMatch[] };
+export type DiskSelector = DiskMatch & {
+  readonly except?: readonly DiskMatch[];
+  /** Selects the second member of a mirrored system disk. */
+  readonly mirror?: DiskMatch;
+};

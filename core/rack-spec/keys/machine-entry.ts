@@ -24,6 +24,9 @@ const failureDomain = z
 const shared = {
   role: role.optional().describe('controlplane or worker.'),
   disk: diskSelector.optional().describe('Install disk. Must match exactly one disk; all data on it is lost.'),
+  mirrorDisk: diskSelector
+    .optional()
+    .describe('Second install disk, mirrored with the first as RAID 1 (Talos 1.14 and later). All data on it is lost.'),
   storage: machineStorage
     .optional()
     .describe(

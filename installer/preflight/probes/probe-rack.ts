@@ -7,7 +7,7 @@ import { parseIpv4 } from '../../../core/values/ipv4.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { resolveMachine } from '../../../rack/machines/matching/resolve-machines.ts';
 import type { RackPorts } from '../../../rack/run/open-rack.ts';
-import { installerImage } from '../../../talos/index.ts';
+import { installerImage, probeKms } from '../../../talos/index.ts';
 import { defaultMtu } from '../link-checks.ts';
 import { findAddressHolder, type HolderProbe, shortStaleArpTime } from './find-address-holder.ts';
 import { probeBmc } from './probe-bmc.ts';
@@ -64,16 +64,18 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
     await before;
     return findAddressHolder(entry.address, { ...ports, interfaceName, expected: machine?.macs ?? [] }, signal);
   };
-  const [address, packets, clockResult, bmc] = await Promise.all([
+  const [address, packets, clockResult, bmc, kms] = await Promise.all([
     probe(),
     trying,
     talos === undefined ? undefined : probeClock(talos, { ...ports, address: link?.ipv4[0]?.address }, signal),
     entry.bmc === undefined ? undefined : probeBmc(entry.bmc, ports, signal),
+    entry.encryption?.kms === undefined ? undefined : probeKms(entry.encryption.kms, signal),
   ]);
   return {
     address,
     ...(packets === undefined ? {} : { packets }),
     ...(bmc === undefined ? {} : { bmc }),
+    ...(kms === undefined ? {} : { kms }),
     ...clockResult,
   };
 }

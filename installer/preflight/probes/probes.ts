@@ -1,4 +1,5 @@
 import type { MacAddress } from '../../../core/values/mac-address.ts';
+import type { KmsAnswer } from '../../../talos/index.ts';
 
 /** The result of probing an IP address. */
 export type AddressAnswer =
@@ -59,6 +60,7 @@ export interface MachineProbes {
   /** The round-trip time in milliseconds. */
   readonly roundTrip?: number;
   readonly packets?: PacketAnswer;
+  readonly kms?: KmsAnswer;
   /** The BMC. `why` names the protocol that responded, or the errors. */
   readonly bmc?: { readonly kind: 'answers' | 'silent'; readonly address: string; readonly why: string };
 }

@@ -106,7 +106,7 @@ function reportReading(observation: TalosObservation, readAt: string): ReadingPa
       ...link,
       addresses: addresses.filter((one) => one.link === link.name).map(({ cidr }) => cidr),
     })),
-    disks: disks.map(({ sizeBytes, signatures, contents, isUnprobed, layout: _, ...disk }) => ({
+    disks: disks.map(({ sizeBytes, signatures, contents, isUnprobed, layout: _, array: __, ...disk }) => ({
       ...disk,
       sizeBytes: sizeBytes.toString(),
       ...(isUnprobed ? {} : { signatures: [...signatures], contents: [...(contents ?? [])] }),

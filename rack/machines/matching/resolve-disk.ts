@@ -1,8 +1,8 @@
-import type { Disk } from '../../../core/machines/machine.ts';
+import type { Disk, InstallDisk } from '../../../core/machines/machine.ts';
 import type { DiskMatch, DiskSelector } from '../../../core/rack-spec/rack-spec.ts';
 
 export type DiskResolution =
-  | { readonly kind: 'one'; readonly disk: Disk; readonly id: DiskId }
+  | { readonly kind: 'one'; readonly disk: InstallDisk; readonly id: DiskId }
   | { readonly kind: 'none'; readonly disks: readonly Disk[] }
   | { readonly kind: 'several'; readonly disks: readonly Disk[] }
   /** The matching disk has no unique serial or WWID, so it cannot be approved. */
@@ -15,10 +15,31 @@ const gigabyte = 1_000_000_000;
 
 /**
  * Resolves a selector to exactly one disk. Never guesses between several and never picks a storage disk. Sizes are in
- * units of 10^9 bytes.
+ * units of 10^9 bytes. A mirror resolves to exactly two disks, with the id of their array.
  */
 export function resolveDisk(selector: DiskSelector, disks: readonly Disk[]): DiskResolution {
-  const candidates = disks.filter((disk) => !disk.readOnly && disk.transport !== undefined);
+  const { mirror, except = [] } = selector;
+  const first = resolveOneDisk(selector, disks);
+  if (mirror === undefined || first.kind !== 'one') return first;
+  const second = resolveOneDisk({ ...mirror, except }, disks, first.disk);
+  if (second.kind !== 'one') return second;
+  return { kind: 'one', disk: { ...first.disk, mirror: second.disk }, id: arrayIdOf([first.id, second.id]) };
+}
+
+const arrayIdOf = (members: readonly DiskId[]): DiskId => `RAID of ${members.toSorted().join(' + ')}` as DiskId;
+
+/** Whether the id is this disk's, or that of an array which the disk was a member of. */
+export function isCoveredBy(id: string, disk: Disk, disks: readonly Disk[]): boolean {
+  const own = systemIdOf(disk, disks);
+  return own !== undefined && (own === id || /^RAID of (.*)$/.exec(id)?.[1]?.split(' + ').includes(own) === true);
+}
+
+/** The array that the disk is a member of, if it is assembled. */
+export const arrayOf = ({ name }: Pick<Disk, 'name'>, disks: readonly Disk[]): Disk | undefined =>
+  disks.find(({ array }) => array?.members.includes(name));
+
+function resolveOneDisk(selector: DiskSelector, disks: readonly Disk[], taken?: Disk): DiskResolution {
+  const candidates = disks.filter((disk) => !disk.readOnly && disk.transport !== undefined && disk !== taken);
   const { except = [] } = selector;
   // Talos lists a disk before its symlinks, so a disk with an unknown slot may be in any slot.
   const isForStorage = (disk: Disk) =>
@@ -49,9 +70,16 @@ export function idOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
   return key === undefined ? undefined : (`${key} ${String(disk[key])}` as DiskId);
 }
 
-/** Like `idOf`, for a system disk. One that has neither a serial nor a WWID is identified by its slot and size. */
+/**
+ * Like `idOf`, for a system disk. One that has neither a serial nor a WWID is identified by its slot and size, and an
+ * array by its members.
+ */
 export function systemIdOf(disk: Disk, disks: readonly Disk[]): DiskId | undefined {
-  const { serial, wwid, slot, sizeBytes } = disk;
+  const { serial, wwid, slot, sizeBytes, array } = disk;
+  if (array !== undefined) {
+    const ids = disks.filter(({ name }) => array.members.includes(name)).flatMap((one) => systemIdOf(one, disks) ?? []);
+    return ids.length > 0 && ids.length === array.members.length ? arrayIdOf(ids) : undefined;
+  }
   if (serial !== undefined || wwid !== undefined || slot === undefined) return idOf(disk, disks);
   return `slot ${slot} with ${sizeBytes} bytes` as DiskId;
 }
@@ -70,7 +98,7 @@ function matchesDisk(selector: DiskMatch, disk: Disk): boolean {
 }
 
 /** Formats a disk on one line: `/dev/sda SAMSUNG MZQL2 960 GB serial S64FNE0R (gpt, ext4 on sda1)`. */
-export function renderDisk(disk: Disk): string {
+export function renderDisk(disk: InstallDisk): string {
   const words = [
     disk.path,
     disk.model,
@@ -78,6 +106,7 @@ export function renderDisk(disk: Disk): string {
     disk.serial === undefined ? undefined : `serial ${disk.serial}`,
     disk.serial === undefined && disk.wwid !== undefined ? `wwid ${disk.wwid}` : undefined,
     disk.signatures.length === 0 ? '(nothing recognised)' : `(${disk.signatures.join(', ')})`,
+    disk.mirror === undefined ? undefined : `mirrored with ${renderDisk(disk.mirror)}`,
   ];
   return words.filter((word) => word !== undefined).join(' ');
 }

@@ -111,6 +111,7 @@ export const resourceKinds = {
       transport: exactText,
       rotational: exactFlag,
       symlinks: texts,
+      secondary_disks: texts,
     }),
   ),
   blockDevices: kind(

@@ -13,6 +13,7 @@ import { kubernetesImages } from './kubernetes-images.ts';
 import { networkSections } from './network-documents.ts';
 import { failureDomainLabels } from './node-labels.ts';
 import { mirrorSections } from './registry-mirrors.ts';
+import { mirrorNeedsLayout } from './system-array.ts';
 
 /** Builds the main (v1alpha1) document. It is the whole config in Talos 1.11, and only the cluster identity in 1.14. */
 export function mainDocument(contract: TalosContract, request: MachineConfigRequest): PlainDocument {
@@ -44,6 +45,7 @@ export function mainDocument(contract: TalosContract, request: MachineConfigRequ
 /** The `machine` sections that became separate documents in Talos 1.14. */
 function machineSections(contract: TalosContract, request: MachineConfigRequest) {
   const { spec, machine, installDisk } = request;
+  if (installDisk.mirror !== undefined) throw mirrorNeedsLayout({ machine: machine.name });
   const diskPath = installDiskPath(installDisk);
   const hasDocuments = isContractAtLeast(contract, 'v1.12');
   const isDedicated = machine.role === 'controlplane' && !spec.cluster.scheduleOnControlPlanes;

@@ -51,6 +51,11 @@ const managedSettings: readonly ManagedSetting[] = [
     ],
   },
   {
+    what: "the members of the system disk's array (set by the machine's disk and mirrorDisk keys)",
+    places: ['RAIDArrayConfig:provisioning.volumeSelector'],
+    contradicts: dropsAny,
+  },
+  {
     what: 'the installer image (set by talos.version, and talos.schematic or talos.installer)',
     places: ['machine.install.image', 'UnattendedInstallConfig:installer'],
   },
