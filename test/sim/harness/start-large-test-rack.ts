@@ -15,7 +15,7 @@ export function startLargeTestRack({
   ...options
 }: { readonly machines: number } & Pick<
   Parameters<typeof startTestRack>[0],
-  'speed' | 'isRealTime' | 'launch'
+  'speed' | 'isRealTime' | 'launch' | 'isPoweredOff'
 >): Promise<TestRack> {
   const { scenario, rackFile } = largeRack({
     machines,
