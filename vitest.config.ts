@@ -1,14 +1,24 @@
 import { defineConfig } from 'vitest/config';
+import { hangLimit } from './test/runner/hang-limit.ts';
 
-const suite = (name: string, include: string[], testTimeoutMs: number, hookTimeoutMs = testTimeoutMs) => ({
+/** `npm run test:kills` repeats an operation hundreds of times in one test. */
+const testLimit = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 24 * hangLimit : 3 * hangLimit;
+
+/** A test may run longer than one of its waits, so that a hang is reported by the wait. */
+const suite = (name: string, include: string[], testTimeout = testLimit) => ({
   extends: true as const,
   test: {
     name,
     include,
-    testTimeout: testTimeoutMs,
-    hookTimeout: hookTimeoutMs,
+    testTimeout,
+    // A hook may build a peer or download a kernel.
+    hookTimeout: 2 * testTimeout,
+    expect: { poll: { timeout: hangLimit } },
+    setupFiles: ['test/runner/stretch-timeouts.ts', ...(name === 'unit' ? ['test/fakes/reset-timeouts.ts'] : [])],
+    // These suites start the real command against machines that run in real time.
+    ...(['terminal', 'firmware'].includes(name) && { env: { RACKWRIGHT_TIMEOUT: '1m' } }),
     // Unit test files share loaded modules, which halves their time.
-    ...(name === 'unit' && { isolate: false, setupFiles: 'test/fakes/reset-timeouts.ts' }),
+    ...(name === 'unit' && { isolate: false }),
   },
 });
 
@@ -26,18 +36,17 @@ export default defineConfig({
       suite(
         'unit',
         ['!(test|dist|node_modules)/**/*.test.{ts,tsx}', 'test/{runner,compatibility,docs}/*.test.ts'],
-        30_000,
+        hangLimit / 4,
       ),
-      onRacks(suite('sim', ['test/sim/**/*.test.ts'], 600_000)),
-      onRacks(suite('attack', ['test/attack/**/*.test.ts'], 300_000)),
-      suite('interop', ['test/interop/**/*.test.ts'], 60_000),
-      suite('terminal', ['test/terminal/**/*.test.ts'], 400_000),
-      suite('packages', ['test/packages/**/*.test.ts'], 600_000),
-      suite('firmware', ['test/firmware/**/*.test.ts'], 300_000),
-      suite('kernel', ['test/kernel/**/*.test.ts'], 300_000, 600_000),
-      // A peer is built in the hook that first needs it.
+      onRacks(suite('sim', ['test/sim/**/*.test.ts'])),
+      onRacks(suite('attack', ['test/attack/**/*.test.ts'])),
+      suite('interop', ['test/interop/**/*.test.ts']),
+      suite('terminal', ['test/terminal/**/*.test.ts']),
+      suite('packages', ['test/packages/**/*.test.ts']),
+      suite('firmware', ['test/firmware/**/*.test.ts']),
+      suite('kernel', ['test/kernel/**/*.test.ts']),
       suite('peers', ['test/peers/**/*.test.ts'], 60_000, 1_800_000),
-      suite('talos', ['test/talos/**/*.test.ts'], 3_600_000),
+      suite('talos', ['test/talos/**/*.test.ts'], 6 * hangLimit),
     ],
   },
 });

@@ -6,12 +6,12 @@ const pipeSchemaTo = (reader: string) =>
     env: { FORCE_COLOR: undefined },
   });
 
-it('writes all of its output to a pipe whose reader is slow', { timeout: 60_000 }, async () => {
+it('writes all of its output to a pipe whose reader is slow', async () => {
   const { stdout } = await pipeSchemaTo('{ IFS= read -r first; sleep 0.3; echo "$first"; cat; }');
   expect(stdout.length).toBeGreaterThan(64 * 1024);
   expect(JSON.parse(stdout)).toHaveProperty('$schema');
 });
 
-it.each(['head -n 1', 'true'])('exits quietly if the reader is %s', { timeout: 60_000 }, async (reader) => {
+it.each(['head -n 1', 'true'])('exits quietly if the reader is %s', async (reader) => {
   expect(await pipeSchemaTo(reader)).toMatchObject({ exitCode: 0, stderr: '' });
 });

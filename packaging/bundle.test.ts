@@ -15,7 +15,7 @@ describe('what a command loads', () => {
 
   beforeAll(async () => {
     chunks = await bundle();
-  }, 300_000);
+  });
 
   /** The packages in a chunk and its static imports, excluding dynamic imports. */
   const packagesOf = (names: readonly string[]): readonly string[] => {

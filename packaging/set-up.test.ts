@@ -20,7 +20,7 @@ describe('the command installed by npm run setup', () => {
     const umask = process.umask(0o077);
     command = await setUp({ prefix: join(prefix, 'local'), build: 'first' });
     process.umask(umask);
-  }, 300_000);
+  });
   afterAll(() => rm(prefix, { recursive: true, force: true }));
 
   it('runs for any user in any directory, without a system Node and regardless of root’s umask', async () => {
@@ -37,7 +37,7 @@ describe('the command installed by npm run setup', () => {
     const load = `for (const name of ${JSON.stringify(parts)}) await import('./' + name); process.exit();`;
     const where = { cwd: join(prefix, 'local/lib/rackwright/first/lib') };
     await run('../node', ['--input-type=module', '--eval', load], where);
-  }, 120_000);
+  });
 
   it('validates a rack file', async () => {
     const { stdout } = await run(command, ['validate', resolve('examples/three-nodes/rack.yaml')]);
@@ -59,5 +59,5 @@ describe('the command installed by npm run setup', () => {
     await setUp({ prefix: join(prefix, 'local'), build: 'second' });
     expect(await readdir(builds)).toEqual(['first', 'second']);
     expect((await run(command, ['--version'], nobody)).stdout).not.toBe('');
-  }, 300_000);
+  });
 });

@@ -47,7 +47,7 @@ function planOrExit(): RunPlan {
 }
 
 async function runCheck(check: Check): Promise<Outcome> {
-  const isOk = (await runTool(check, { limitMinutes: 10 })) === 0;
+  const isOk = (await runTool(check)) === 0;
   console.log(`${isOk ? 'ok    ' : 'FAILED'} ${check.join(' ')}`);
   return isOk ? { passed: 1, failures: [] } : { passed: 0, failures: [check.join(' ')] };
 }

@@ -43,7 +43,6 @@ function* live(names: readonly string[], moments: readonly Moment[], behind: rea
 
 it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
   'never lets one of %j go down with data that only it had at gate start, under any disconnects, writes and stale reports',
-  { timeout: 600_000 },
   (names) => {
     const seen = { free: 0, endangered: 0 };
     const moments = fc.array(fc.oneof(fc.constant<Moment>([]), moment), { maxLength: 30, size: 'max' });

@@ -1,6 +1,8 @@
 import { appendFile } from 'node:fs/promises';
 import tls from 'node:tls';
 import { parseArgs } from 'node:util';
+import { millis } from '../../core/values/millis.ts';
+import { deferTimeouts } from '../../simulator/time/defer-timeouts.ts';
 import { followTime } from '../../simulator/time/follow-time.ts';
 import { systemClock } from '../../simulator/time/system-clock.ts';
 import { withLogFaults } from '../adapters/files/file-faults.ts';
@@ -34,6 +36,12 @@ const clock = await followTime();
 // An install makes hundreds of handshakes, and the default ML-KEM hybrid doubles their cost. Benchmarks run on the
 // system clock and keep the default.
 if (clock !== systemClock) tls.DEFAULT_ECDH_CURVE = 'X25519';
+// A request times out only once its span has passed on the shared clock too, which waits for a busy host.
+if (clock !== systemClock)
+  deferTimeouts((span) => {
+    const due = clock.monotonic() + span;
+    return async () => (clock.monotonic() < due ? clock.sleep(millis(due - clock.monotonic())) : undefined);
+  });
 /** The sum of all clock leaps so far. */
 const aheadMillis = () =>
   leaps.reduce((sum, [after = 0, hours = 0]) => (records >= after ? sum + hours * 3_600_000 : sum), 0);

@@ -1,14 +1,14 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { nodeWorld } from '../../bin/node-world.ts';
 import type { Event } from '../../core/event.ts';
 import { millis, minutes, seconds } from '../../core/values/millis.ts';
 import { labMachines } from '../../simulator/lab-scenario.fixture.ts';
 import { type SimRack, startRack } from '../../simulator/sim-rack.ts';
-import { scaledClock } from '../../simulator/time/scaled-clock.ts';
+import { shareTime } from '../../simulator/time/shared-time.ts';
 import { parseRackFile } from '../file/parse-rack-file.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import type { RackOptions } from './open-rack.ts';
@@ -82,22 +82,27 @@ describe('completeRackFile', () => {
     pause: leaving.signal,
     stop: leaving.signal,
   });
-  const world = { ...nodeWorld, clock: scaledClock(nodeWorld.clock, speed) };
+  const time = shareTime({ speed });
+  const world = { ...nodeWorld, clock: time.clock };
+  afterAll(() => time.close());
 
   const powerOn = async () => {
     const { dhcp: dhcpPort, proxyDhcp: proxyDhcpPort, tftp: tftpPort } = ports;
-    rack = await startRack({
-      machines: labMachines({ net: 97, controlPlanes: 1, workers: 2 }),
-      bootServer: { address: '127.0.0.1', dhcpPort, proxyDhcpPort, tftpPort },
-      lan: { dhcpServer: '127.97.0.2', prefixLength: 16 },
-      speed,
-      seed: 1,
-      fluxInstallsCni: true,
-    });
+    rack = await startRack(
+      {
+        machines: labMachines({ net: 97, controlPlanes: 1, workers: 2 }),
+        bootServer: { address: '127.0.0.1', dhcpPort, proxyDhcpPort, tftpPort },
+        lan: { dhcpServer: '127.97.0.2', prefixLength: 16 },
+        speed,
+        seed: 1,
+        fluxInstallsCni: true,
+      },
+      time.clock,
+    );
     rack.powerOn();
   };
 
-  it('boots and inspects unknown machines, and adds those that match a class', { timeout: 60_000 }, async () => {
+  it('boots and inspects unknown machines, and adds those that match a class', async () => {
     await powerOn();
     const complete = await completeRackFile(options(), world, minutes(30));
     if (complete === 'interrupted') throw new Error('it left');
@@ -118,7 +123,7 @@ describe('completeRackFile', () => {
     );
   });
 
-  it('times out even while the classes are settling', { timeout: 60_000 }, async () => {
+  it('times out even while the classes are settling', async () => {
     await powerOn();
     // The timeout expires just as they start to settle.
     let late = 0;

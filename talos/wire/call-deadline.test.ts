@@ -1,13 +1,15 @@
-import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
 import { CallDeadline, type DeadlineMode } from './call-deadline.ts';
 import { SharedTimer } from './shared-timer.ts';
 
-/** Waits well past three 5 ms deadlines. */
-const threeDeadlinesLater = () => once(AbortSignal.timeout(200), 'abort');
-
 const channel = { timer: new SharedTimer(), closing: new AbortController().signal };
+
+/** Waits on the timer of the calls, so that a busy computer delays both alike. */
+async function threeDeadlinesLater(): Promise<void> {
+  for (let passed = 0; passed < 3; passed++)
+    await new Promise<void>((resolve) => void channel.timer.schedule(millis(5), resolve));
+}
 
 function start(mode: DeadlineMode, signal?: AbortSignal) {
   const cancelled: string[] = [];

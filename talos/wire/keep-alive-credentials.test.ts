@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { create } from '@bufbuild/protobuf';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { connectTalos } from '../client/talos-client.ts';
 import { VersionResponseSchema } from '../gen/machine/machine_pb.ts';
@@ -34,7 +34,7 @@ describe('a connection to Talos', () => {
     });
     const client = connectTalos({ address: '127.0.0.1', port: server.port });
     await client.version();
-    await vi.waitFor(() => expect(timersOf(server.port)).toMatchObject([{ what: 2 }]));
+    await expect.poll(() => timersOf(server.port)).toMatchObject([{ what: 2 }]);
     const [timer] = timersOf(server.port);
     expect(timer!.hundredths).toBeLessThanOrEqual(500);
     client.close();

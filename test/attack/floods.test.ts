@@ -4,9 +4,6 @@ import { RunningProgram } from '../firmware/running-program.ts';
 import { AttackNetwork } from './attack-network.ts';
 import type { InstallReport } from './install-program.ts';
 
-/** Allows for a busy computer. On an idle one, an install takes at most half a minute. */
-const timeoutMillis = 280_000;
-
 /** Boots and installs a machine while an attacker floods its network. */
 async function install(attack?: string): Promise<InstallReport> {
   const network = await AttackNetwork.open(demoMachines[0]?.mac ?? '');
@@ -25,7 +22,7 @@ async function install(attack?: string): Promise<InstallReport> {
   try {
     if (attack !== undefined) run('stranger', 'stranger', attack);
     const installing = run('rack', 'install', attack === 'leases' ? 'full' : 'proxy', ...network.at('server'));
-    const told = await installing.until('the install', timeoutMillis, (printed) => /^\{.*\}$/m.exec(printed)?.[0]);
+    const told = await installing.until('the install', (printed) => /^\{.*\}$/m.exec(printed)?.[0]);
     return JSON.parse(told) as InstallReport;
   } finally {
     await Promise.all(running.map((program) => program.stop()));

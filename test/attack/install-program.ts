@@ -50,10 +50,10 @@ const testRack = await startTestRack({
 });
 let report: InstallReport;
 try {
-  const startedAt = performance.now();
+  const startedAt = testRack.clock.monotonic();
   // Every address in the rack's range answers, including the unassigned VIP.
   const run = await testRack.up(['--yes', '--confirm', 'demo', '--override', 'vip=the rack is simulated']);
-  const spanMillis = performance.now() - startedAt;
+  const spanMillis = testRack.clock.monotonic() - startedAt;
   const measured = JSON.parse((await testRack.file(reportName)).text) as ProcessReport;
   report = { ...measured, exitCode: run.exitCode, spanMillis, about: describeRun(run) };
 } finally {

@@ -18,8 +18,6 @@ const commandLine = 'console=ttyS0 panic=1';
 /** Pads the UKI, with the kernel, to the size of that of Talos 1.11. */
 const paddingBytes = 95_000_000;
 const ipxe = '/usr/lib/ipxe/ipxe.efi';
-/** Generous, because QEMU shares the host with other load. */
-const timeoutMillis = 600_000;
 
 /** The prerequisites that this host lacks, if any. */
 export function missingPrerequisites(): string | undefined {
@@ -77,7 +75,7 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
         firmware,
         memoryMegabytes: 2048,
       });
-      await console.until('the kernel', timeoutMillis, (printed) => printed.includes('Linux version') || undefined);
+      await console.until('the kernel', (printed) => printed.includes('Linux version') || undefined);
       return (performance.now() - startedAt) / 1000;
     } finally {
       await network.close();
@@ -96,7 +94,7 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
           ...(lan === 'none' ? addressesIn(join(directory, `leases-${number}.jsonl`)) : {}),
         };
         const server = network.start(process.execPath, [bootServer, JSON.stringify(config)]);
-        await server.until('the boot server', 30_000, (printed) => printed.includes('ready') || undefined);
+        await server.until('the boot server', (printed) => printed.includes('ready') || undefined);
       }),
     peer: () =>
       boot('ovmf-pxe', async (network) => {
@@ -109,11 +107,10 @@ export async function preparePowerOn(directory: string, bootServer: string): Pro
         const nginx = network.start('nginx', ['-c', config, '-p', directory, '-e', 'stderr']);
         await nginx.until(
           'nginx',
-          10_000,
           (printed) => printed.includes('start worker') || printed.includes('using the "') || undefined,
         );
         const dnsmasq = network.start('dnsmasq', dnsmasqArguments(root));
-        await dnsmasq.until('dnsmasq', 10_000, (printed) => printed.includes('DHCP, IP range') || undefined);
+        await dnsmasq.until('dnsmasq', (printed) => printed.includes('DHCP, IP range') || undefined);
       }),
   };
 }

@@ -7,7 +7,7 @@ let current: ReadonlySet<string>;
 
 beforeAll(async () => {
   current = new Set(await listNames(process.cwd()));
-}, 120_000);
+});
 
 describe('the names of the last release', () => {
   it.each(['command', 'argument', 'flag', 'json', 'event', 'fault', 'id', 'kind', 'metric'])(

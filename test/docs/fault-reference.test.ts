@@ -9,4 +9,4 @@ it('docs/faults.md matches the fault definitions', async () => {
     /^(operator|environment|bug)$/.test(kind) && /^\d+$/.test(exitCode) && title !== '' && remedy !== '';
   expect(faults.filter((fault) => !isComplete(fault))).toEqual([]);
   await expect(renderFaultReference(faults)).toMatchFileSnapshot('../../docs/faults.md');
-}, 120_000);
+});

@@ -56,12 +56,12 @@ beforeAll(async () => {
     }
   };
   for (let lane = 0; lane < Math.max(3, Math.floor(availableParallelism() / 2)); lane += 1) void work();
-}, 300_000);
+});
 
 afterAll(async () => {
   await Promise.allSettled(results.values().map(({ promise }) => promise));
   await rm(assets.directory, { recursive: true, force: true });
-}, 600_000);
+});
 
 const allTime = 1_200_000;
 const named = (wanted: (run: Run) => boolean) =>

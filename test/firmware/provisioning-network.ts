@@ -79,7 +79,7 @@ export class ProvisioningNetwork {
       `--dhcp-range=${machineAddress},${machineAddress},255.255.255.0,1h`,
       ...lans[lan].options,
     ]);
-    await dnsmasq.until('dnsmasq serves', 10_000, (printed) => printed.includes('DHCP, IP range') || undefined);
+    await dnsmasq.until('dnsmasq serves', (printed) => printed.includes('DHCP, IP range') || undefined);
   }
 
   /** Stops every program, then deletes the namespaces. */

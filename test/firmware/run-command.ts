@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { hangLimit } from '../runner/hang-limit.ts';
 
 const execute = promisify(execFile);
 
@@ -15,7 +16,7 @@ export async function runCommand(
       cwd,
       env: { ...process.env, ...env },
       maxBuffer: 64 * 1024 * 1024,
-      timeout: 120_000,
+      timeout: hangLimit,
     });
     return stdout;
   } catch (thrown) {

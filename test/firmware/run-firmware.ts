@@ -65,7 +65,7 @@ export async function runFirmware(run: Run, index: number, assets: FirmwareAsset
     };
     const program = join(import.meta.dirname, 'boot-server.ts');
     const server = network.start(process.execPath, [program, JSON.stringify(config)]);
-    await server.until('the boot server listens', 30_000, (printed) => printed.includes('boot.listening') || undefined);
+    await server.until('the boot server listens', (printed) => printed.includes('boot.listening') || undefined);
     const disk = intent.kind === 'local-disk' ? disks[firmware === 'seabios' ? 'bios' : 'efi'] : [];
     const console = await powerOn(network, directory, { ...machine, firmware, disk });
     const outcome = isUnknownMachine ? await ignored(server) : await waitForOutcome(console, way, lan);
@@ -75,16 +75,13 @@ export async function runFirmware(run: Run, index: number, assets: FirmwareAsset
   }
 }
 
-/** Generous, for a slow shared host. A failure that the firmware prints ends the wait early. */
-const timeoutMillis = 480_000;
-
 async function waitForOutcome(
   console: RunningProgram,
   { fails, failureWords }: BootMethod,
   lan: Lan,
 ): Promise<Outcome> {
   const failure = fails?.[lan];
-  const end = await console.until('a Linux prompt', timeoutMillis, (printed) => {
+  const end = await console.until('a Linux prompt', (printed) => {
     if (printed.includes(prompt)) return 'prompt';
     if (printed.includes(diskBootMessage)) return 'disk';
     return failure === undefined ? undefined : failure.exec(printed)?.[0];
@@ -92,7 +89,7 @@ async function waitForOutcome(
   if (end === 'disk') return { kind: 'disk' };
   if (end !== 'prompt') return { kind: 'failed', console: failureWords ?? end };
   console.type('echo answer-$((6*7))\n');
-  await console.until('the answer', 30_000, (printed) => printed.includes('answer-42') || undefined);
+  await console.until('the answer', (printed) => printed.includes('answer-42') || undefined);
   const commandLine = /COMMAND-LINE=(.*)=\r?\n/.exec(console.printed)?.[1] ?? '';
   return commandLine.includes(diskBootMessage.replaceAll(' ', '-'))
     ? { kind: 'disk' }
@@ -101,7 +98,7 @@ async function waitForOutcome(
 
 async function ignored(server: RunningProgram): Promise<Outcome> {
   const questions = () => linesOf(server).filter((line) => line['kind'] === 'boot').length;
-  await server.until('the firmware asks for the third time', timeoutMillis, () => questions() >= 3 || undefined);
+  await server.until('the firmware asks for the third time', () => questions() >= 3 || undefined);
   return { kind: 'ignored' };
 }
 

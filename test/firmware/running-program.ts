@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { hangLimit } from '../runner/hang-limit.ts';
 
 /** A child process of the test, and its output so far. */
 export class RunningProgram {
@@ -33,10 +34,10 @@ export class RunningProgram {
   }
 
   /**
-   * Resolves with the first defined result of `find` on the output. Rejects with the end of the output on timeout or
-   * exit.
+   * Resolves with the first defined result of `find` on the output. Rejects with the end of the output if the program
+   * exits or hangs.
    */
-  until<T>(what: string, withinMillis: number, find: (printed: string) => T | undefined): Promise<T> {
+  until<T>(what: string, find: (printed: string) => T | undefined): Promise<T> {
     return new Promise((resolve, reject) => {
       const leave = () => {
         clearTimeout(timer);
@@ -55,7 +56,7 @@ export class RunningProgram {
           fail('the program exited');
         }
       };
-      const timer = setTimeout(() => fail(`timed out after ${withinMillis} ms`), withinMillis);
+      const timer = setTimeout(() => fail(`timed out after ${hangLimit} ms`), hangLimit);
       this.#listeners.add(poll);
       poll();
     });

@@ -19,7 +19,7 @@ describe('rackwright doctor boot', () => {
   const diagnose = async (): Promise<Diagnosis> => {
     const command = [join(import.meta.dirname, '../../dist/bin/rackwright.js'), 'doctor', 'boot', '--interface', 'br0'];
     const doctor = network.start(process.execPath, [...command, '-o', 'json']);
-    return doctor.until('the diagnosis', 30_000, (printed) =>
+    return doctor.until('the diagnosis', (printed) =>
       printed.trimEnd().endsWith('\n}') ? (JSON.parse(printed) as Diagnosis) : undefined,
     );
   };
@@ -49,7 +49,7 @@ describe('rackwright doctor boot', () => {
       ...['--keep-in-foreground', '--conf-file=/dev/null', '--port=69', '--interface=br0', '--bind-interfaces'],
       ...['--log-facility=-', '--user=root', '--pid-file=', '--no-resolv'],
     ]);
-    await holder.until('dnsmasq', 10_000, (printed) => printed.includes('started') || undefined);
+    await holder.until('dnsmasq', (printed) => printed.includes('started') || undefined);
     const diagnosis = await diagnose();
     expect(found(diagnosis)).toContain('fail boot/dhcp-server');
     const port = diagnosis.findings.find(({ id }) => id === 'boot/port-tftp');
@@ -64,7 +64,9 @@ describe('rackwright doctor boot', () => {
       'add table inet f; add chain inet f in { type filter hook input priority 0; policy drop; }',
       'add rule inet f in udp dport { 67, 69, 4011 } accept',
     ].join('; ');
-    await network.start('nft', [rules]).until('nft', 10_000, () => true);
+    await network
+      .start('sh', ['-c', 'nft "$0" && echo loaded', rules])
+      .until('nft', (text) => text.includes('loaded') || undefined);
     const firewall = (await diagnose()).findings.find(({ id }) => id === 'boot/firewall');
     expect(firewall).toMatchObject({
       verdict: 'fail',

@@ -26,7 +26,7 @@ beforeEach(async () => {
   await ip(`-n ${mine} address add 10.99.0.1/24 dev eth0`);
   await ip(`-n ${theirs} address add 10.99.0.2/24 dev eth0`);
   for (const host of [mine, theirs]) for (const link of ['lo', 'eth0']) await ip(`-n ${host} link set ${link} up`);
-  await run(theirs, 'talos-server-program.ts', '10.99.0.2').until('the server', 20_000, prints('serves'));
+  await run(theirs, 'talos-server-program.ts', '10.99.0.2').until('the server', prints('serves'));
 });
 afterEach(async () => {
   await Promise.all(programs.map((program) => program.stop()));
@@ -38,10 +38,10 @@ describe('an event stream over a half-open connection', () => {
   it.each([
     ['on an idle link', 'nothing'],
     ['while the kernel retransmits a call', 'calls'],
-  ])('fails long before the kernel’s 15-minute timeout, %s', { timeout: 180_000 }, async (_, calls) => {
+  ])('fails long before the kernel’s 15-minute timeout, %s', async (_, calls) => {
     const watcher = run(mine, 'talos-watch-program.ts', '10.99.0.2', calls);
-    await watcher.until('the watcher', 60_000, prints('hears address'));
+    await watcher.until('the watcher', prints('hears address'));
     await ip(`-n ${theirs} link set eth0 down`);
-    expect(await watcher.until('the stream', 90_000, prints('broke off: talos/unreachable'))).toBe(true);
+    expect(await watcher.until('the stream', prints('broke off: talos/unreachable'))).toBe(true);
   });
 });

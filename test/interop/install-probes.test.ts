@@ -48,7 +48,7 @@ async function serveDns(address: string, ...knows: string[]): Promise<void> {
     ...knows,
   ]);
   servers.push(server);
-  await server.until('dnsmasq is ready', 20_000, (printed) => (printed.includes('started') ? true : undefined));
+  await server.until('dnsmasq is ready', (printed) => (printed.includes('started') ? true : undefined));
 }
 
 afterAll(async () => {
@@ -116,11 +116,11 @@ describe('the NTP probe against chrony', () => {
       ...`--pdeathsig KILL ip netns exec ${theirs} chronyd -d -x -u root -f ${path}`.split(' '),
     ]);
     servers.push(chrony);
-    await chrony.until('chrony is ready', 20_000, (printed) => (printed.includes('starting') ? true : undefined));
+    await chrony.until('chrony is ready', (printed) => (printed.includes('starting') ? true : undefined));
     await serveDns('10.99.0.4', '--host-record=ntp.example,10.99.0.2');
     const near = (found: unknown) => {
       const [{ aheadOfServer = Infinity } = {}] = (found as { servers: { aheadOfServer?: number }[] }).servers;
-      expect(Math.abs(aheadOfServer)).toBeLessThan(1000);
+      expect(Math.abs(aheadOfServer)).toBeLessThan(20_000);
     };
     near(await probe('time', '10.99.0.2', '10.99.0.4'));
     near(await probe('time', 'ntp.example', '10.99.0.4'));

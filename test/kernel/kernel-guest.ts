@@ -73,7 +73,7 @@ export class KernelGuest {
     ]);
     const guest = new KernelGuest(folder, machine);
     try {
-      await machine.until('the guest starts', 280_000, (printed) => printed.includes('ready') || undefined);
+      await machine.until('the guest starts', (printed) => printed.includes('ready') || undefined);
     } catch (thrown) {
       const console = await readFile(join(folder, 'console.log'), 'utf8');
       await guest.stop();
@@ -103,7 +103,7 @@ export class KernelGuest {
     const { length } = this.#machine.printed;
     this.#machine.type(`${JSON.stringify(request)}\n`);
     const find = (printed: string) => /^answer (.+)\n/m.exec(printed.slice(length))?.[1];
-    return JSON.parse(await this.#machine.until(JSON.stringify(request), 150_000, find)) as unknown;
+    return JSON.parse(await this.#machine.until(JSON.stringify(request), find)) as unknown;
   }
 }
 

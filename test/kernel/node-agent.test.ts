@@ -35,7 +35,7 @@ beforeAll(async () => {
   for (const { serial = '', path } of disks) names.set(serial, path.replace('/dev/', ''));
   // LINSTOR locks through files in its own container, which here is the guest itself.
   await guest.shell("sh -c 'sleep 3000; :' com.linbit.linstor.core.Satellite </dev/null >/dev/null 2>&1 &");
-}, 600_000);
+});
 afterAll(() => guest.stop());
 
 const arranged = { taken: [], given: [], obstacles: [] };

@@ -24,6 +24,7 @@ import { exampleDisk, exampleRequest, exampleSpec } from '../../talos/testing/ex
 import { parseConfigText } from '../../talos/testing/parse-config-text.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
 import { VirtualClock } from '../fakes/virtual-clock.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { acceptedDifferences } from './accepted-differences.ts';
 import { configDifferences } from './config-differences.ts';
 import { type ConfigVerdict, configOracle, type Oracle, type OracleDisk, oracleVersions } from './config-oracle.ts';
@@ -245,7 +246,7 @@ describe.each(oracleVersions)('Talos $talos', (version) => {
           expect(read[index], renderConfigText([document])).toHaveProperty(what, meant);
         }
       }),
-      { numRuns: 10, plugins: [fc.interruptAfterTimeLimit(60_000, { failOnInterrupt: true })] },
+      { numRuns: 10, plugins: [fc.interruptAfterTimeLimit(hangLimit, { failOnInterrupt: true })] },
     );
   });
 

@@ -5,15 +5,15 @@ import { fluxObjects, type KubeObject, parseManifests, revisionOf } from '../../
 import { dig, digList, digText } from '../../cluster/kube/kube-object.ts';
 import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
 import { handOffToFlux } from '../../installer/steps/hand-off-to-flux.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { type FluxPeer, fleet, startRealFlux, startSimulatedFlux } from './flux-controllers/flux-peers.ts';
 import { applied, failures, fetched, gitAt, ociAt, type Source } from './flux-controllers/hand-off-failures.ts';
 import { type HandOffRun, runHandOff } from './flux-controllers/run-hand-off.ts';
 import type { FluxPod } from './flux-controllers/start-flux-pod.ts';
 
-const aBuildAt = 45 * 60_000;
 const handedOff = ['flux/hand-off'];
 const everything = ['flux/definitions', 'flux/controllers', ...handedOff];
-const soon = { timeout: 60_000 };
+const soon = { timeout: hangLimit };
 const { signal } = new AbortController();
 
 let peer: FluxPeer;
@@ -77,7 +77,7 @@ describe.each([
 ])('%s', (_, start) => {
   beforeAll(async () => {
     peer = await start();
-  }, aBuildAt);
+  });
   afterAll(() => peer.stop());
 
   it('are waited for while their CRDs are missing', async () => {
@@ -114,8 +114,8 @@ describe.each([
     const { waitsFor, leave } = handOff(from);
     await waitsFor(failure.sentence);
     const { source, kustomization } = fluxObjects(from);
-    await expect.poll(() => shapeOf(source), soon).toEqual(failure.ofSource);
-    await expect.poll(() => shapeOf(kustomization), soon).toEqual(failure.ofKustomization);
+    await expect.poll(() => shapeOf(source)).toEqual(failure.ofSource);
+    await expect.poll(() => shapeOf(kustomization)).toEqual(failure.ofKustomization);
     expect(await leave()).toMatchObject({ done: [], failed: [], interrupted: true });
     expect(await handOff(failure.at(peer.host)).result).toMatchObject({ done: handedOff });
     expect(await shapeOf(source)).toEqual(fetched);
@@ -141,7 +141,7 @@ describe.each([
   it('wait for a source that does not exist', async () => {
     const { kustomization } = fluxObjects(git());
     await peer.client.apply(kustomization);
-    await expect.poll(() => shapeOf(kustomization), soon).toEqual(['Ready False ArtifactFailed', 'never seen']);
+    await expect.poll(() => shapeOf(kustomization)).toEqual(['Ready False ArtifactFailed', 'never seen']);
     const ready = digList(await there(kustomization), 'status', 'conditions')[0];
     expect(digText(ready, 'message')).toBe('GitRepository.source.toolkit.fluxcd.io "flux-system" not found');
   });
@@ -163,7 +163,7 @@ describe.each([
     const changed = { ...specOf(kustomization), suspend: true, path: './broken' };
     await asOperator({ ...kustomization, spec: changed });
     const believed = ['Ready True ReconciliationSucceeded (old)', 'seen'];
-    await expect.poll(() => shapeOf(kustomization), soon).toEqual(believed);
+    await expect.poll(() => shapeOf(kustomization)).toEqual(believed);
     await handOff(git({ path: './broken' })).waitsFor(/: suspended;/);
   });
 
@@ -187,7 +187,7 @@ describe('with objects that are actually applied', () => {
     await Promise.race([result, waitsFor(/GitRepository/)]);
     await leave();
     await forget();
-  }, aBuildAt);
+  });
   afterAll(() => peer.stop());
 
   it('the test manifest matches the upstream Deployment of each controller', () => {
@@ -271,7 +271,7 @@ describe('with objects that are actually applied', () => {
       kind: sync.source.kind,
       metadata: { ...sync.source.metadata, annotations },
     });
-    await expect.poll(() => there(configMap('second')), soon).toBeDefined();
+    await expect.poll(() => there(configMap('second'))).toBeDefined();
 
     const deployments = await peer.client.list('apps/v1', 'Deployment');
     expect(deployments.map(({ metadata }) => metadata.name)).toEqual(['flux']);

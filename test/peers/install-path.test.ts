@@ -7,7 +7,7 @@ import { parse, stringify } from 'yaml';
 import { nodeWorld } from '../../bin/node-world.ts';
 import type { StampedEvent } from '../../core/event.ts';
 import type { Plan } from '../../core/plan/step.ts';
-import { minutes } from '../../core/values/millis.ts';
+import { millis } from '../../core/values/millis.ts';
 import { fullInstall, unpreparedPlan } from '../../installer/plan/full-install.ts';
 import type { InstallDeps } from '../../installer/plan/install-plan.ts';
 import { proposeInstall } from '../../installer/plan/propose-install.ts';
@@ -20,6 +20,7 @@ import { runOnRack } from '../../rack/run/run-on-rack.ts';
 import { scaledClock } from '../../simulator/time/scaled-clock.ts';
 import { connectTalos, parseTalosconfig, type TalosKeys } from '../../talos/index.ts';
 import { observeTalos } from '../../talos/testing/observe-talos.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { buildGo } from './build-go.ts';
 import { type InstallingNode, startInstallingNode } from './start-installing-node.ts';
 
@@ -96,7 +97,7 @@ describe("an install on a node built from Go's TLS and gRPC and Talos' machinery
           const planOf = (deps: InstallDeps) => untilKubeconfig(stepsOf(deps));
           return proposeInstall(open, {
             overrides,
-            discoveryTimeout: minutes(2),
+            discoveryTimeout: millis(speed * hangLimit),
             approval,
             planOf,
             done: 'kubeconfig',

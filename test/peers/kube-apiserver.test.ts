@@ -24,12 +24,11 @@ import { type UseKube } from '../../rack/access/cluster-access.ts';
 import { serveKube } from '../../simulator/kubernetes/kube-server.ts';
 import { KubeStore } from '../../simulator/kubernetes/objects/kube-store.ts';
 import { createKubeCredentials, type KubeCredentials } from '../fakes/kube-credentials.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from './kube-apiserver/start-control-plane.ts';
 
 const manifest = readFileSync(new URL('../../simulator/flux-install.yaml', import.meta.url), 'utf8');
-const aBuildAt = 45 * 60_000;
-const aStartAt = 60_000;
 
 interface Server {
   readonly port: number;
@@ -78,8 +77,8 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     server = await start(credentials);
     client = connectKube(await credentials.kubeconfig(server.port));
     const isUp = async () => (await client.readyz()) && (await client.get('v1', 'Namespace', 'default')) !== undefined;
-    await vi.waitUntil(() => isUp().catch(() => false), { timeout: aStartAt, interval: 200 });
-  }, aBuildAt);
+    await vi.waitUntil(() => isUp().catch(() => false), { timeout: hangLimit, interval: 200 });
+  });
   afterAll(async () => {
     await client.close();
     await server.stop();
@@ -331,7 +330,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
         const crd = await client.get(apiVersion, kind, metadata.name);
         return crd !== undefined && isEstablished(crd);
       };
-      await expect.poll(isThere, { timeout: aStartAt, interval: 100 }).toBe(true);
+      await expect.poll(isThere, { timeout: hangLimit, interval: 100 }).toBe(true);
     }
     for (const object of rest) {
       const applied = await client.apply(object);

@@ -21,6 +21,7 @@ import { MachineService, ApplyConfigurationRequest_Mode as Mode } from '../../ta
 import type { TalosKeys } from '../../talos/index.ts';
 import { opensslPem } from '../../talos/keys/certificates/private-key.ts';
 import { grpcMethod } from '../../talos/wire/grpc-service.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 
 /** A node under test, which can add or remove a disk on request. */
 export interface NodeUnderTest {
@@ -257,7 +258,7 @@ export function describeNode(name: string, start: () => Promise<NodeUnderTest>):
       await watch({ id, apiVersion: 1 }, 2);
       node.reboot();
       expect(await inFlight).toBe('UNAVAILABLE');
-      await expect.poll(() => created().catch(() => before), { timeout: 20_000, interval: 20 }).not.toEqual(before);
+      await expect.poll(() => created().catch(() => before), { timeout: hangLimit, interval: 20 }).not.toEqual(before);
     });
   });
 }

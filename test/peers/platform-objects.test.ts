@@ -10,6 +10,7 @@ import { type KubeTransport, openTransport } from '../../cluster/kube/wire/kube-
 import { allServiceObjects } from '../catalog/all-services.ts';
 import { rackWith } from '../catalog/rack-with.ts';
 import { createKubeCredentials } from '../fakes/kube-credentials.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
 import { type ControlPlane, startControlPlane } from './kube-apiserver/start-control-plane.ts';
 import { buildHelm } from './services/build-helm.ts';
@@ -29,7 +30,7 @@ beforeAll(async () => {
   const kubeconfig = await credentials.kubeconfig(server.port);
   client = connectKube(kubeconfig);
   transport = openTransport(kubeconfig);
-  await vi.waitUntil(() => client.readyz().catch(() => false), { timeout: 60_000, interval: 200 });
+  await vi.waitUntil(() => client.readyz().catch(() => false), { timeout: hangLimit, interval: 200 });
   const all = readdirSync(definitions).map(
     (name) => parse(readFileSync(new URL(name, definitions), 'utf8')) as KubeObject,
   );
@@ -38,8 +39,8 @@ beforeAll(async () => {
     const there = await client.get(apiVersion, kind, metadata.name);
     return there !== undefined && isEstablished(there);
   };
-  await vi.waitUntil(async () => (await Promise.all(all.map(isServed))).every(Boolean), { timeout: 60_000 });
-}, 45 * 60_000);
+  await vi.waitUntil(async () => (await Promise.all(all.map(isServed))).every(Boolean), { timeout: hangLimit });
+});
 afterAll(async () => {
   await Promise.all([client.close(), transport.close()]);
   await server.stop();
@@ -76,7 +77,7 @@ async function refusalOf(object: KubeObject): Promise<string | undefined> {
     );
 }
 
-describe('the real kube-apiserver', { timeout: 300_000 }, () => {
+describe('the real kube-apiserver', () => {
   /** Most objects do not depend on the node count, and are checked only once. */
   const queried = new Set<string>();
   const isNew = (object: KubeObject) => {

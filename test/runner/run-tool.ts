@@ -1,24 +1,20 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-/** All tools are stopped by then, so that the results are printed before a CI limit of 90 minutes. */
-const deadline = performance.now() + 85 * 60_000;
+/** In CI all tools are stopped by then, so that the results are printed before its limit of 90 minutes. */
+const deadline = performance.now() + (process.env['CI'] === 'true' ? 85 : 24 * 60) * 60_000;
 
 export interface ToolOptions {
-  readonly limitMinutes: number;
   /** A command that the tool is started through. */
   readonly wrapper?: readonly string[];
 }
 
 /** Runs a tool of node_modules/.bin and returns its exit code: 124 when it was stopped at its limit, 127 when it is missing. */
-export function runTool(
-  [tool = '', ...args]: readonly string[],
-  { limitMinutes, wrapper = [] }: ToolOptions,
-): Promise<number> {
+export function runTool([tool = '', ...args]: readonly string[], { wrapper = [] }: ToolOptions = {}): Promise<number> {
   return new Promise((resolve) => {
     const [command = '', ...words] = [...wrapper, join('node_modules', '.bin', tool), ...args];
     const child = spawn(command, words, { stdio: ['ignore', 'inherit', 'inherit'] });
-    const limitMs = Math.max(0, Math.min(limitMinutes * 60_000, deadline - performance.now()));
+    const limitMs = Math.max(0, deadline - performance.now());
     const limit = setTimeout(() => {
       console.error(`\n${tool} ${args.join(' ')}: stopped after ${Math.round(limitMs / 60_000)} min`);
       child.kill('SIGTERM');

@@ -21,7 +21,7 @@ interface FileReport {
 
 /** Runs the given files of a suite, or all of them. With `CI=true` a skipped test fails, because it proves nothing. */
 export async function runVitest(
-  { name, workers, limitMinutes }: Suite,
+  { name, workers }: Suite,
   files: readonly string[] = [],
   wrapper: readonly string[] = [],
 ): Promise<Outcome> {
@@ -31,7 +31,6 @@ export async function runVitest(
     const reporters = ['default', 'json', './test/runner/duration-reporter.ts'].map((one) => `--reporter=${one}`);
     const options = ['--project', name, `--maxWorkers=${workers}`, `--outputFile.json=${reportPath}`, ...reporters];
     const code = await runTool(['vitest', 'run', ...options, ...files], {
-      limitMinutes,
       wrapper: [...wrapper, 'env', `RACKWRIGHT_TEST_DURATIONS=${durationsPath}`],
     });
     const report = readJson(reportPath) as { numPassedTests: number; testResults: readonly FileReport[] };

@@ -13,8 +13,6 @@ export interface Suite {
   readonly lane: (typeof lanes)[number];
   /** How many of its files run at a time. */
   readonly workers: number;
-  /** A suite that runs longer is stopped and fails, so that a hang does not hide the results of the others. */
-  readonly limitMinutes: number;
   readonly needs: readonly Need[];
 }
 
@@ -24,7 +22,6 @@ export const unitSuite: Suite = {
   proves: 'each module, beside its source',
   lane: 'host',
   workers: 2,
-  limitMinutes: 15,
   needs: [],
 };
 
@@ -34,7 +31,6 @@ export const acceptanceSuite: Suite = {
   proves: 'install, upgrade and recovery of a real Talos in QEMU',
   lane: 'host',
   workers: 1,
-  limitMinutes: 80,
   needs: [
     root,
     binary('qemu-system-x86_64', 'qemu-system-x86'),
@@ -54,7 +50,6 @@ export const suites: readonly Suite[] = [
     proves: 'third-party TFTP, HTTP and DHCP clients, relays and servers, BMC simulators and a real etcd',
     lane: 'host',
     workers: 1,
-    limitMinutes: 20,
     needs: [
       binary('curl', 'curl'),
       binary('tftp', 'tftp-hpa'),
@@ -79,7 +74,6 @@ export const suites: readonly Suite[] = [
     proves: 'the command in a real terminal, as root and as an ordinary user with systemd sockets',
     lane: 'host',
     workers: 1,
-    limitMinutes: 15,
     needs: [
       root,
       binary('tmux', 'tmux'),
@@ -93,7 +87,6 @@ export const suites: readonly Suite[] = [
     proves: 'the npm tarball, a git URL, the archive, the .deb and the images install and run outside the checkout',
     lane: 'host',
     workers: 1,
-    limitMinutes: 15,
     needs: [
       root,
       binary('git', 'git'),
@@ -109,7 +102,6 @@ export const suites: readonly Suite[] = [
     proves: 'the node agent with real LVM, md, LUKS, SMART and DRBD in a QEMU guest',
     lane: 'host',
     workers: 1,
-    limitMinutes: 15,
     needs: [
       binary('qemu-system-x86_64', 'qemu-system-x86'),
       binary('busybox', 'busybox-static'),
@@ -124,7 +116,6 @@ export const suites: readonly Suite[] = [
     proves: 'a hostile host on the provisioning network or a second local user gets no secrets and does no harm',
     lane: 'host',
     workers: 1,
-    limitMinutes: 25,
     needs: [root, binary('ip', 'iproute2'), binary('setpriv', 'util-linux')],
   },
   {
@@ -132,7 +123,6 @@ export const suites: readonly Suite[] = [
     proves: 'real UEFI, BIOS and iPXE firmware boots from our server, beside three DHCP servers and through BMCs',
     lane: 'host',
     workers: 1,
-    limitMinutes: 20,
     needs: [
       root,
       binary('qemu-system-x86_64', 'qemu-system-x86'),
@@ -163,7 +153,6 @@ export const suites: readonly Suite[] = [
     proves: "Talos' own Go code, talosctl, a real Kubernetes control plane and Flux's controllers",
     lane: 'host',
     workers: 2,
-    limitMinutes: 45,
     needs: [
       binary('go', 'Go 1.26 (go.dev/dl), with a module proxy or a warm module cache'),
       pythonModule('jsonschema', 'python3-jsonschema'),
@@ -178,7 +167,6 @@ export const suites: readonly Suite[] = [
     proves: 'the whole command against a simulated rack, with faults and SIGKILLs',
     lane: 'simulated',
     workers: 2,
-    limitMinutes: 70,
     needs: [],
   },
 ];

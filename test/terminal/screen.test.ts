@@ -12,7 +12,7 @@ async function begins(terminal: Terminal, key: string, line: string): Promise<vo
 }
 
 async function endsWith(terminal: Terminal, code: number): Promise<void> {
-  const said = await terminal.sees(/Press Enter to return to the TUI\.\s*$/, 240_000);
+  const said = await terminal.sees(/Press Enter to return to the TUI\.\s*$/);
   expect(said).toMatch(new RegExp(`Exited with code ${code}\\. Press Enter to return to the TUI\\.\\s*$`));
   await terminal.presses('Enter');
   await terminal.sees(/q quit/);
@@ -23,7 +23,6 @@ it.concurrent.for([
   { columns: 200, rows: 50, hasColour: true },
 ])(
   'at $columns × $rows, colour $hasColour: the TUI leads from an empty folder to a cluster, and a second operator pauses its upgrade',
-  { timeout: 600_000 },
   async ({ columns, rows, hasColour }, { onTestFinished }) => {
     const workstation = await Workstation.open(`screen-${columns}`);
     onTestFinished(() => workstation.close());
@@ -68,7 +67,7 @@ it.concurrent.for([
     await one.presses('Down');
     await one.sees(/> . node-1/);
     await begins(one, 'u', 'upgrade rack.yaml --machine node-1');
-    await one.sees(/Run these steps\?/, 150_000);
+    await one.sees(/Run these steps\?/);
     const two = await sitDown('two');
     await two.sees(/q quit/);
     await begins(two, 'z', 'pause rack.yaml');
@@ -82,7 +81,7 @@ it.concurrent.for([
     await endsWith(two, 0);
     await two.presses('q');
     await two.sees(/Still running: rackwright upgrade/);
-    await one.sees(/node-1 runs Talos v1\.13\.10/, 240_000);
+    await one.sees(/node-1 runs Talos v1\.13\.10/);
     await endsWith(one, 0);
   },
 );

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { runCommand } from '../firmware/run-command.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 
 /** An 80×24 terminal that runs a shell. Tests send it keys and read its screen. */
 export class Terminal {
@@ -23,14 +24,14 @@ export class Terminal {
     const tmux = ['tmux', '-f', '/dev/null', '-S', socket, '-C', 'new-session', '-c', directory, 'sh'];
     const ending = [';', 'set-option', '-g', 'destroy-unattached', 'on'];
     const changes = new RunningProgram('setpriv', ['--pdeathsig', 'KILL', ...inside, ...tmux, ...ending]);
-    await changes.until('the prompt of the shell', 20_000, (printed) => printed.includes('%output') || undefined);
+    await changes.until('the prompt of the shell', (printed) => printed.includes('%output') || undefined);
     return new Terminal(socket, changes);
   }
 
   /** Types a line and presses Enter. Later waits match only the output after it. */
   async types(line: string): Promise<void> {
     await this.#tmux('send-keys', '-l', line);
-    const echoed = await this.#screenWith((text) => text.includes(line), `the typed ${line}`, 20_000);
+    const echoed = await this.#screenWith((text) => text.includes(line), `the typed ${line}`);
     this.#since += echoed.lastIndexOf(line) + line.length;
     await this.#tmux('send-keys', 'Enter');
   }
@@ -52,7 +53,7 @@ export class Terminal {
 
   /** Waits until the last line on the screen matches the question, then types a line and presses Enter. */
   async answers(question: RegExp, line = ''): Promise<void> {
-    await this.sees(new RegExp(`${question.source}.*\\n*$`), 150_000);
+    await this.sees(new RegExp(`${question.source}.*\\n*$`));
     await this.#tmux('send-keys', '-l', `${line}\r`);
   }
 
@@ -62,36 +63,33 @@ export class Terminal {
   }
 
   /** Resolves with the visible screen once it matches `wanted`. For full-screen programs. */
-  sees(wanted: RegExp, withinMillis = 60_000): Promise<string> {
-    return this.#until([], (text) => wanted.test(text), String(wanted), withinMillis);
+  sees(wanted: RegExp): Promise<string> {
+    return this.#until([], (text) => wanted.test(text), String(wanted));
   }
 
   /** Resolves with the output since the last typed line once it matches `wanted`. */
-  shows(wanted: RegExp, withinMillis = 150_000): Promise<string> {
-    return this.#screenWith((text) => wanted.test(text), String(wanted), withinMillis);
+  shows(wanted: RegExp): Promise<string> {
+    return this.#screenWith((text) => wanted.test(text), String(wanted));
   }
 
-  async #screenWith(isThere: (text: string) => boolean, what: string, withinMillis: number): Promise<string> {
+  async #screenWith(isThere: (text: string) => boolean, what: string): Promise<string> {
     const since = this.#since;
-    const all = await this.#until(['-J', '-S', '-'], (text) => isThere(text.slice(since)), what, withinMillis);
+    const all = await this.#until(['-J', '-S', '-'], (text) => isThere(text.slice(since)), what);
     return all.slice(since);
   }
 
-  async #until(
-    part: readonly string[],
-    isThere: (text: string) => boolean,
-    what: string,
-    withinMillis: number,
-  ): Promise<string> {
-    const deadline = performance.now() + withinMillis;
+  async #until(part: readonly string[], isThere: (text: string) => boolean, what: string): Promise<string> {
+    const deadline = performance.now() + hangLimit;
     for (;;) {
       const before = this.#changes.printed.length;
       const screen = await this.#tmux('capture-pane', '-p', ...part);
       if (isThere(screen)) return screen;
+      const failure = `the terminal never showed ${what}:\n${screen}`;
+      if (performance.now() > deadline) throw new Error(failure);
       await this.#changes
-        .until('the next change', deadline - performance.now(), (printed) => printed.length > before || undefined)
+        .until('the next change', (printed) => printed.length > before || undefined)
         .catch((cause: unknown) => {
-          throw new Error(`the terminal never showed ${what}:\n${screen}`, { cause });
+          throw new Error(failure, { cause });
         });
     }
   }

@@ -48,7 +48,7 @@ export class Workstation {
       ...[process.execPath, program, bootAddress, String(speed), String(disks)],
     ]);
     this.#opened.push(rack);
-    await rack.until('the rack', 20_000, (printed) => printed.includes('the rack is on') || undefined);
+    await rack.until('the rack', (printed) => printed.includes('the rack is on') || undefined);
   }
 
   async terminal(name: string, variables: readonly string[] = []): Promise<Terminal> {

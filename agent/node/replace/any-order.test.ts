@@ -83,9 +83,7 @@ async function live(controlPlanes: number, turns: readonly Turn[]): Promise<void
   }
 }
 
-it('no sequence of failures, returns, removals and replacements loses quorum, duplicates a name or wipes an unconfirmed machine', {
-  timeout: 600_000,
-}, async () => {
+it('no sequence of failures, returns, removals and replacements loses quorum, duplicates a name or wipes an unconfirmed machine', async () => {
   const turns = fc.array(anyTurn, { minLength: 1, maxLength: 10, size: 'max' });
   const numRuns = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 5000 : 300;
   await fc.assert(fc.asyncProperty(fc.constantFrom(3, 5), turns, live), { numRuns, seed: 15 });

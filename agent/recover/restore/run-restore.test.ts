@@ -134,5 +134,5 @@ describe('runRestore', () => {
       expect([crashAfter, first, outcome, etcd.effects]).toEqual([crashAfter, 'crashed', 'done', allEffects]);
     }
     expect(crashAfter).toBeGreaterThan(20);
-  }, 120_000);
+  });
 });

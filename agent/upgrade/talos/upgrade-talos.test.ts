@@ -29,7 +29,7 @@ describe('a Talos upgrade', () => {
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(minutes(25));
     expect(Math.max(...gaps)).toBeGreaterThan(minutes(17 * 60));
     expect(lab.cordoned()).toEqual([]);
-  }, 60_000);
+  });
 
   it('does not cordon a node whose installer is gone and cannot be pulled again', async () => {
     const lab = await UpgradableRack.start('v1.13.8', { controlPlanes: 3, workers: 0 });

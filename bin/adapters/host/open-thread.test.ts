@@ -12,7 +12,7 @@ const program = `
     return new Map([['asked', question]]);
   });`;
 
-describe('openThread', { timeout: 60_000 }, () => {
+describe('openThread', () => {
   const thread = openThread(new URL(`data:text/javascript,${encodeURIComponent(program)}`));
   afterEach(() => thread.close());
 

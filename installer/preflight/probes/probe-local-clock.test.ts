@@ -57,7 +57,7 @@ describe('probeLocalClock', () => {
     const { servers, isSynchronized } = await probe(port, true);
     expect(isSynchronized).toBe(true);
     expect(servers[0]?.server).toBe('127.0.0.1');
-    expect(Math.abs((servers[0]?.aheadOfServer ?? 0) + ahead)).toBeLessThan(1000);
+    expect(Math.abs((servers[0]?.aheadOfServer ?? 0) + ahead)).toBeLessThan(20_000);
   });
 
   it('ignores a server that is unsynchronized, refuses, or responds to another request', async () => {

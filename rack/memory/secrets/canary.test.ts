@@ -97,7 +97,7 @@ describe('an installer run', () => {
       identity: (await files.readText(paths.identity))!,
       clientKey: (await secrets.keys())!.key,
     });
-  }, 60_000);
+  });
 
   it('leaks no secret when it generates the secrets and writes the client configs', async () => {
     expect(events.map(({ type }) => type)).toContain('file.written');

@@ -12,7 +12,6 @@ import type { RunningProgram } from '../running-program.ts';
 /** Second octet of the simulated Talos node's loopback address. */
 export const net = 98;
 export const { mac = '', uuid = '' } = labMachines({ net })[0] ?? {};
-export const timeoutMillis = 400_000;
 
 /**
  * An ipmitool wrapper that fixes the cipher suite, because ipmi_sim does not list its ciphers and ipmitool would probe
@@ -63,7 +62,7 @@ export async function openBmcLab(bmc: { readonly port: number } & Record<string,
     startBoard: async (program: string, args: readonly string[]) => {
       const board = network.start(program, args);
       const listens = network.start('sh', ['-c', `until ss -Hlntu sport ${bmc.port} | grep .; do sleep 0.2; done`]);
-      await listens.until(`${program} listens`, timeoutMillis, (printed) => printed || undefined);
+      await listens.until(`${program} listens`, (printed) => printed || undefined);
       return { close: () => board.stop() };
     },
   };
@@ -71,7 +70,7 @@ export async function openBmcLab(bmc: { readonly port: number } & Record<string,
 
 /** The first defined result of `find` over a command's events. */
 export const firstOf = <T>(command: RunningProgram, what: string, find: (event: StampedEvent) => T | undefined) =>
-  command.until(what, timeoutMillis, (printed) =>
+  command.until(what, (printed) =>
     (printed.match(/^\{.*\}\n/gm) ?? [])
       .map((line) => find(JSON.parse(line) as StampedEvent))
       .find((found) => found !== undefined),

@@ -7,7 +7,7 @@ import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
 import { bmcLogin, startIpmiSim, startSushy } from '../../interop/bmc/start-bmcs.ts';
 import { makeUki } from '../make-uki.ts';
 import { serverAddress } from '../provisioning-network.ts';
-import { firstOf, mac, net, openBmcLab, timeoutMillis, uuid } from './open-bmc-lab.ts';
+import { firstOf, mac, net, openBmcLab, uuid } from './open-bmc-lab.ts';
 
 const commandLine = 'console=ttyS0 quiet panic=1 no_timer_check talos.platform=metal';
 const machine = [
@@ -30,7 +30,7 @@ async function fence({ rackwright }: Awaited<ReturnType<typeof openBmcLab>>): Pr
   expect(end).toMatchObject({ exitCode: 0 });
 }
 
-describe('up with a third-party BMC', { timeout: 2 * timeoutMillis }, () => {
+describe('up with a third-party BMC', () => {
   it('ipmi_sim: powers on, network-boots, verifies by console and fences a machine with a simulated Talos API', async () => {
     const hall = await openBmcLab({ through: 'ipmi', port: 623 });
     const { folder, network } = hall;
@@ -40,11 +40,7 @@ describe('up with a third-party BMC', { timeout: 2 * timeoutMillis }, () => {
       serverAddress,
       '5000',
     ]);
-    const fingerprint = await talos.until(
-      'Talos is up',
-      timeoutMillis,
-      (said) => /fingerprint (\S+)\n/.exec(said)?.[1],
-    );
+    const fingerprint = await talos.until('Talos is up', (said) => /fingerprint (\S+)\n/.exec(said)?.[1]);
     await makeUki(folder, 'amd64', commandLine, { service: playTalos(fingerprint) });
     const board = await startIpmiSim(folder, { port: 623, serialPort: 7000, machine }, hall.startBoard);
     onTestFinished(() => board.close());
@@ -56,7 +52,7 @@ describe('up with a third-party BMC', { timeout: 2 * timeoutMillis }, () => {
         event.type === 'plan.proposed' ? event.plan.machines[0]?.known : undefined,
       ),
       shown
-        .until('the console names the certificate', timeoutMillis, (text) => text.includes(fingerprint) || undefined)
+        .until('the console names the certificate', (text) => text.includes(fingerprint) || undefined)
         .then(() => talos.type('\n')),
     ]);
     await up.stop();
@@ -79,7 +75,7 @@ describe('up with a third-party BMC', { timeout: 2 * timeoutMillis }, () => {
     const system = () =>
       hall.network
         .start('curl', [...curlArgs, `https://127.0.0.1/redfish/v1/Systems/${uuid}`])
-        .until('sushy answers', timeoutMillis, (text) =>
+        .until('sushy answers', (text) =>
           text.endsWith('END') ? (JSON.parse(text.slice(0, -3)) as unknown) : undefined,
         );
 

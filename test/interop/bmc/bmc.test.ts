@@ -82,9 +82,7 @@ describe('a third-party BMC', () => {
   });
 
   // ipmi_sim connects to the machine's serial port only every 10 s.
-  it('OpenIPMI: selects the previous Talos version in the systemd-boot menu, skipping the reset entries', {
-    timeout: 240_000,
-  }, async () => {
+  it('OpenIPMI: selects the previous Talos version in the systemd-boot menu, skipping the reset entries', async () => {
     const [port = 0, serialPort = 0] = await freePorts(2);
     const place = { address: '127.0.0.1', port, login: bmcLogin, by: 'ipmi_sim' };
     const titles = ['v1.13.9', 'v1.13.8'].flatMap((version) => [

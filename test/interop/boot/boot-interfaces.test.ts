@@ -60,7 +60,7 @@ const linesOf = (printed: string) =>
     .filter((line) => line.startsWith('{'))
     .map((line) => JSON.parse(line) as { type: string; [key: string]: unknown });
 const until = (running: RunningProgram, type: string) =>
-  running.until(type, 30_000, (printed) => linesOf(printed).find((line) => line.type === type));
+  running.until(type, (printed) => linesOf(printed).find((line) => line.type === type));
 
 /** A client on each segment sends one DISCOVER and fetches the offered file. */
 async function bootOnEach(running: RunningProgram): Promise<void> {

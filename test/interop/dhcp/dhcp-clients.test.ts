@@ -30,7 +30,10 @@ beforeEach(async ({ task }) => {
   await lab.open();
   await writeFile(join(lab.directory, 'udhcpc'), udhcpcScript);
   await writeFile(join(lab.directory, 'dhclient'), dhclientScript);
-  await writeFile(join(lab.directory, 'dhclient.conf'), 'timeout 3;\ninitial-interval 1;\nbackoff-cutoff 1;\n');
+  await writeFile(
+    join(lab.directory, 'dhclient.conf'),
+    'timeout 3;\nretry 1;\ninitial-interval 1;\nbackoff-cutoff 1;\n',
+  );
   for (const name of ['udhcpc', 'dhclient']) await chmod(join(lab.directory, name), 0o755);
 });
 afterEach(async ({ task }) => {
@@ -47,18 +50,14 @@ describe('in proxy mode', () => {
   it('udhcpc is ignored', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     const client = startUdhcpc('cli', ['-n', '-q', '-t', '2', '-T', '1']);
-    await client.until('udhcpc gives up', 30_000, (printed) => printed.includes('no lease, failing') || undefined);
+    await client.until('udhcpc gives up', (printed) => printed.includes('no lease, failing') || undefined);
     expect(sentBy(server)).toEqual([]);
   });
 
   it('dhclient is ignored', async () => {
     server = await lab.startServer({ mode: 'proxy' });
     const client = startDhclient(['-1']);
-    await client.until(
-      'dhclient gives up',
-      40_000,
-      (printed) => /No DHCPOFFERS|Unable to obtain/.test(printed) || undefined,
-    );
+    await client.until('dhclient gives up', (printed) => /No DHCPOFFERS|Unable to obtain/.test(printed) || undefined);
     expect(sentBy(server)).toEqual([]);
   });
 
@@ -66,7 +65,7 @@ describe('in proxy mode', () => {
     server = await lab.startServer({ mode: 'proxy' });
     await startDnsmasq();
     const client = await startRequests('cli', '10.101.0.50', [ovmfPxeDiscover, ovmfHttpDiscover]);
-    const heard = await client.until('four offers', 30_000, (printed) => {
+    const heard = await client.until('four offers', (printed) => {
       const offers = linesOf(printed).map(({ hex }) => readDhcp(Buffer.from(String(hex), 'hex'))!);
       return offers.length >= 4 ? offers : undefined;
     });
@@ -115,20 +114,12 @@ describe('in full mode', () => {
     server = await lab.startServer({ mode: 'full', networks: [near] });
     const client = startUdhcpc('cli', ['-a500']);
     const { address } = await changed('given');
-    await client.until(
-      'udhcpc is bound',
-      20_000,
-      (printed) => printed.includes(`bound ${String(address)}`) || undefined,
-    );
+    await client.until('udhcpc is bound', (printed) => printed.includes(`bound ${String(address)}`) || undefined);
     expect(String(address)).toMatch(/^10\.101\.0\.1(0\d|10)$/);
     const pid = Number(await readFile(join(lab.directory, 'udhcpc.pid'), 'utf8'));
     process.kill(pid, 'SIGUSR1');
     expect(await changed('renewed')).toMatchObject({ address });
-    await client.until(
-      'udhcpc renewed',
-      20_000,
-      (printed) => printed.includes(`renew ${String(address)}`) || undefined,
-    );
+    await client.until('udhcpc renewed', (printed) => printed.includes(`renew ${String(address)}`) || undefined);
     process.kill(pid, 'SIGUSR2');
     expect(await changed('released')).toMatchObject({ address });
     expect(await readFile(join(lab.directory, 'leases'), 'utf8')).toContain('released');
@@ -140,14 +131,10 @@ describe('in full mode', () => {
     server = await lab.startServer({ mode: 'full', networks: [{ ...near, reservations, leaseTime: seconds(6) }] });
     const client = startDhclient(['-d']);
     expect(await changed('given')).toMatchObject({ address: '10.101.0.20', mac });
-    await client.until('dhclient is bound', 20_000, (printed) => printed.includes('bound to 10.101.0.20') || undefined);
+    await client.until('dhclient is bound', (printed) => printed.includes('bound to 10.101.0.20') || undefined);
     expect(await changed('renewed')).toMatchObject({ address: '10.101.0.20' });
     await client.stop();
-    await startDhclient(['-r']).until(
-      'dhclient ended',
-      20_000,
-      (printed) => printed.includes('DHCPRELEASE') || undefined,
-    );
+    await startDhclient(['-r']).until('dhclient ended', (printed) => printed.includes('DHCPRELEASE') || undefined);
     expect(await changed('released')).toMatchObject({ address: '10.101.0.20' });
   });
 
@@ -157,7 +144,6 @@ describe('in full mode', () => {
     const { address } = await changed('given');
     await client.until(
       'udhcpc is bound',
-      20_000,
       (printed) => printed.includes(`bound ${String(address)} file talos-amd64.efi from ${serverAddress}`) || undefined,
     );
   });
@@ -175,7 +161,7 @@ describe('in full mode', () => {
     server = await lab.startServer({ mode: 'full', networks: [near] });
     const client = startUdhcpc('cli', []);
     const { address } = await changed('given');
-    await client.until('udhcpc is bound', 20_000, (printed) => printed.includes('bound ') || undefined);
+    await client.until('udhcpc is bound', (printed) => printed.includes('bound ') || undefined);
     await server.stop();
     server = await lab.startServer({ mode: 'full', networks: [near] });
     process.kill(Number(await readFile(join(lab.directory, 'udhcpc.pid'), 'utf8')), 'SIGUSR1');
@@ -188,7 +174,7 @@ describe('in full mode', () => {
     const client = startUdhcpc('far', []);
     const { address } = await changed('given');
     expect(String(address)).toMatch(/^10\.101\.7\.1/);
-    await client.until('udhcpc is bound', 20_000, (printed) => printed.includes('bound ') || undefined);
+    await client.until('udhcpc is bound', (printed) => printed.includes('bound ') || undefined);
     await lab.ip('far', `route add 10.101.0.0/24 via ${relayAddress}`);
     process.kill(Number(await readFile(join(lab.directory, 'udhcpc.pid'), 'utf8')), 'SIGUSR1');
     expect(await changed('renewed')).toMatchObject({ address });
@@ -260,7 +246,7 @@ async function startDnsmasq(): Promise<void> {
     ...['--port=0', '--interface=eth0', '--bind-interfaces', '--no-ping', '--dhcp-authoritative', '--leasefile-ro'],
     '--dhcp-range=10.101.0.200,10.101.0.220,255.255.255.0,1h',
   ]);
-  await dnsmasq.until('dnsmasq serves', 10_000, (printed) => printed.includes('DHCP, IP range') || undefined);
+  await dnsmasq.until('dnsmasq serves', (printed) => printed.includes('DHCP, IP range') || undefined);
 }
 
 async function startRelay(): Promise<void> {
@@ -275,7 +261,7 @@ async function startRelay(): Promise<void> {
     'up0',
     serverAddress,
   ]);
-  await relay.until('the relay listens', 10_000, (printed) => printed.includes('Sending on   Socket') || undefined);
+  await relay.until('the relay listens', (printed) => printed.includes('Sending on   Socket') || undefined);
 }
 
 /** Starts a client that only sends requests, from a static address. */

@@ -120,5 +120,5 @@ export function untilLine(
   what: string,
   fits: (line: PrintedLine) => boolean,
 ): Promise<PrintedLine> {
-  return program.until(what, 30_000, (printed) => linesOf(printed).find(fits));
+  return program.until(what, (printed) => linesOf(printed).find(fits));
 }

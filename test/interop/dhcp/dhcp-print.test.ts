@@ -59,7 +59,7 @@ describe('the printed config makes a real DHCP server send each client class the
       ...['--port=0', '--interface=eth0', '--bind-interfaces', '--no-ping', '--leasefile-ro'],
       '--dhcp-range=10.101.0.100,10.101.0.199,255.255.255.0,1h',
     ]);
-    await server.until('dnsmasq serves', 10_000, (printed) => printed.includes('DHCP, IP range') || undefined);
+    await server.until('dnsmasq serves', (printed) => printed.includes('DHCP, IP range') || undefined);
     await expectSameAnswers(server);
   });
 
@@ -80,7 +80,7 @@ describe('the printed config makes a real DHCP server send each client class the
     const inside = ['env', `KEA_LOCKFILE_DIR=${lab.directory}`, `KEA_PIDFILE_DIR=${lab.directory}`, 'kea-dhcp4'];
     await lab.run('oth', inside[0]!, [...inside.slice(1), '-t', path]);
     const server = lab.start('oth', inside[0]!, [...inside.slice(1), '-c', path]);
-    await server.until('Kea serves', 20_000, (printed) => printed.includes('DHCP4_STARTED') || undefined);
+    await server.until('Kea serves', (printed) => printed.includes('DHCP4_STARTED') || undefined);
     await expectSameAnswers(server);
   });
 
@@ -93,7 +93,7 @@ describe('the printed config makes a real DHCP server send each client class the
     const server = lab.start('oth', dhcpd, [
       ...['-4', '-f', '-d', '-cf', path, '-lf', leases, '-pf', join(lab.directory, 'dhcpd.pid'), 'eth0'],
     ]);
-    await server.until('dhcpd serves', 20_000, (printed) => printed.includes('Server starting service') || undefined);
+    await server.until('dhcpd serves', (printed) => printed.includes('Server starting service') || undefined);
     await expectSameAnswers(server);
   });
 });
@@ -111,7 +111,7 @@ async function expectSameAnswers(server: RunningProgram): Promise<void> {
   );
   const program = join(import.meta.dirname, 'dhcp-client-program.ts');
   client = lab.start('cli', process.execPath, [program, '10.101.0.50', '68', '255.255.255.255', '67', ...questions]);
-  const heard = await client.until('an offer for each', 30_000, (printed) => {
+  const heard = await client.until('an offer for each', (printed) => {
     const replies = linesOf(printed).map(({ hex }) => readDhcp(Buffer.from(String(hex), 'hex'))!);
     const byClient = new Map(replies.map((reply) => [reply.xid, reply]));
     return byClient.size === clients.length ? byClient : undefined;

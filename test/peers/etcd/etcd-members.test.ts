@@ -20,13 +20,14 @@ import { applyStep } from '../../fakes/apply-step.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
 import { type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { statusOfMember, talosOfMember } from '../../interop/etcd/talos-of-member.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { buildEtcd } from './build-etcd.ts';
 import { PeerNetwork } from './peer-network.ts';
 
 const address = '127.104.0.5';
 const clock = scaledClock(nodeClock, 30);
 const { signal } = new AbortController();
-const soon = { timeout: 60_000, interval: 250 };
+const soon = { timeout: hangLimit, interval: 250 };
 let program: string;
 let directory: string;
 let network: PeerNetwork;
@@ -103,7 +104,7 @@ function impatient(testRack: MemberDeps): MemberDeps {
   return { ...testRack, clock: { monotonic: () => minutes(3 * polls++) } };
 }
 
-describe('real etcd members', { timeout: 180_000 }, () => {
+describe('real etcd members', () => {
   it('of five: removes a stuck learner, removes a killed member only while no other is frozen, and keeps a healthy voter', async () => {
     const testRack = impatient(await start(5));
     const drop = (name: string, id: bigint) => run(stuckMemberPlan({ id, name }, testRack));

@@ -7,14 +7,13 @@ import { connectKube, readEtcdSnapshot } from '../../../cluster/index.ts';
 import { digText } from '../../../cluster/kube/kube-object.ts';
 import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { buildControlPlane } from './build-control-plane.ts';
 import { startControlPlane } from './start-control-plane.ts';
 
 const programs = await buildControlPlane();
 
-it('the age of a snapshot is read from the Lease of a real API server', {
-  timeout: 300_000,
-}, async () => {
+it('the age of a snapshot is read from the Lease of a real API server', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'rackwright-age-'));
   const members = await startEtcd(['cp-1'], { address: '127.104.2.1', directory, command: [programs.etcd] });
   onTestFinished(() => stopEtcd(members).then(() => rm(directory, { recursive: true, force: true })));
@@ -32,7 +31,7 @@ it('the age of a snapshot is read from the Lease of a real API server', {
       expect(lease).toBeDefined();
       return Date.parse(digText(lease, 'spec', 'renewTime') ?? '');
     },
-    { timeout: 240_000, interval: 500 },
+    { timeout: hangLimit, interval: 500 },
   );
 
   const path = join(directory, 'snapshot.db');

@@ -11,6 +11,7 @@ import { type KubeClient, linstorRequests, readStorage, sendToLinstor } from '..
 import { createLeaf } from '../../../talos/keys/certificates/certificate.ts';
 import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { linstorAnswer } from '../../recorded/recorded-storage.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { freePorts } from '../free-ports.ts';
 import { startCluster } from './start-cluster.ts';
 
@@ -84,8 +85,8 @@ beforeAll(async () => {
     { kind: 'Pod', metadata, spec: { nodeName: 'n1', serviceAccountName: name, containers: [{ name, image: name }] } },
   ])
     await kube.apply({ apiVersion: 'v1', ...object });
-  await vi.waitFor(() => readStorage(kube), { timeout: 120_000, interval: 500 });
-}, 1_800_000);
+  await vi.waitFor(() => readStorage(kube), { timeout: hangLimit, interval: 500 });
+});
 afterAll(() => opened.disposeAsync());
 
 it('reads from a LINSTOR that requires client certificates', async () => {

@@ -7,11 +7,12 @@ import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.t
 import type { ClusterAccess, UseKube } from '../../../rack/access/cluster-access.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 import { applyStep } from '../../fakes/apply-step.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { startCluster } from './start-cluster.ts';
 
 const opened = new AsyncDisposableStack();
 const { signal } = new AbortController();
-const soon = { timeout: 50_000, interval: 250 };
+const soon = { timeout: hangLimit, interval: 250 };
 let client: KubeClient;
 const kube: UseKube = (use) => use(client);
 

@@ -5,6 +5,7 @@ import { expect, vi } from 'vitest';
 import { connectKube, type KubeClient } from '../../../cluster/index.ts';
 import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane, startProcess } from '../kube-apiserver/start-control-plane.ts';
 import { buildKwok } from './build-kwok.ts';
@@ -38,7 +39,7 @@ export async function startCluster(
   await writeFile(join(directory, 'kubeconfig'), kubeconfig);
   const kube = connectKube(kubeconfig);
   opened.defer(() => kube.close());
-  await vi.waitFor(async () => expect(await kube.readyz()).toBe(true), { timeout: 120_000, interval: 250 });
+  await vi.waitFor(async () => expect(await kube.readyz()).toBe(true), { timeout: hangLimit, interval: 250 });
   const access = `--kubeconfig=${join(directory, 'kubeconfig')}`;
   const alone = [access, '--leader-elect=false', '--secure-port=0', '--kube-api-qps=500', '--kube-api-burst=1000'];
   const controllers =

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { digText, isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { expectExit } from '../../sim/harness/expect-exit.ts';
 import { startLargeTestRack } from '../../sim/harness/start-large-test-rack.ts';
 import type { CommandRun, TestRack } from '../../sim/harness/start-test-rack.ts';
@@ -33,7 +34,7 @@ const opened = new AsyncDisposableStack();
 const witness = new PodWatcher();
 let testRack: TestRack;
 let kube: KubeClient;
-const untilServing = (pods: number) => vi.waitFor(() => expect(witness.serving()).toBe(pods), { timeout: 180_000 });
+const untilServing = (pods: number) => vi.waitFor(() => expect(witness.serving()).toBe(pods), { timeout: hangLimit });
 
 beforeAll(async () => {
   const cluster = await startCluster(opened);
@@ -78,7 +79,7 @@ const leftAt = (machine: string, reason: RegExp) => {
   });
 };
 
-describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods', { timeout: 900_000 }, () => {
+describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods', () => {
   it('drains no node while the CNI pod of another is not ready, and reports that in the plan', async () => {
     const pod = (await kube.podsOn('m-0020')).find((one) => digText(one, 'metadata', 'labels', 'app') === 'network');
     const mark = (labels: Record<string, string>) =>

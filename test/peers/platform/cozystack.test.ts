@@ -23,7 +23,7 @@ beforeAll(async () => {
   client = opened.adopt(connectKube(kubeconfig), (one) => one.close());
   transport = opened.adopt(openTransport(kubeconfig), (one) => one.close());
   await vi.waitUntil(() => client.readyz().catch(() => false), soon);
-}, 45 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
 const namespace = 'cozy-system';

@@ -24,7 +24,7 @@ let programs: FluxPrograms;
 beforeAll(async () => {
   programs = await buildFlux();
   await buildControlPlane();
-}, 45 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
 const [image, multusImage] = [kubeStateMetrics.images.join(), multus.images.join()];
@@ -88,7 +88,7 @@ async function chartOf(version: string, template: string) {
   return { ...made, manifest: { ...made.manifest, bytes, digest: digestOf(bytes) } };
 }
 
-describe('rackwright platform pin, with a real registry', { timeout: 600_000 }, () => {
+describe('rackwright platform pin, with a real registry', () => {
   it('pins everything by digest, and the real Flux installs those digests after every tag has moved', async () => {
     const { host, world, run, listed, fill, pins } = await operator([kubeStateMetrics.id, multus.id]);
     expect(await run('pin', '--trust')).toMatch(/^2 Trusted[^]*Cannot resolve [^]* 404/);

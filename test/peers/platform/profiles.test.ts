@@ -37,7 +37,7 @@ beforeAll(async () => {
   programs = await buildFlux();
   await buildControlPlane();
   mirror = await startMirror(programs.source, opened);
-}, 45 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
 const rackOf = (platform: object, source?: FluxSource): RackSpec => ({
@@ -56,9 +56,7 @@ const treeOf = (rack: RackSpec, change = (text: string) => text) =>
   Object.fromEntries(renderTree(rack).map(({ path, text }) => [`lab/${path}`, change(text)]));
 const faultsOf = async ({ result }: HandOffRun) => (await result).failed.map(({ fault }) => fault.message);
 
-describe.concurrent('the real Flux source, kustomize and helm controllers, with stub charts', {
-  timeout: 1_200_000,
-}, () => {
+describe.concurrent('the real Flux source, kustomize and helm controllers, with stub charts', () => {
   it('install `full` offline from the pushed artifact, in dependency order and behind both gates', async () => {
     const { client, ...cluster } = await startEmptyCluster(programs, opened);
     const host = await startRegistry(opened);

@@ -8,6 +8,7 @@ import type { FluxSource, RackSpec } from '../../../core/rack-spec/rack-spec.ts'
 import { seconds } from '../../../core/values/millis.ts';
 import { handOffPlan } from '../../../installer/hand-off/hand-off-plan.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import type { FluxPrograms } from '../flux-controllers/build-flux.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { startFluxCluster } from '../flux-controllers/start-flux-cluster.ts';
@@ -16,7 +17,7 @@ import { startProcess } from '../kube-apiserver/start-control-plane.ts';
 import { simulateReadiness } from './simulate-readiness.ts';
 import { workload } from './stub-charts.ts';
 
-export const soon = { timeout: 420_000, interval: 2000 };
+export const soon = { timeout: hangLimit, interval: 2000 };
 
 /**
  * Starts a cluster as Talos leaves it: a real API server and controller manager, one node, and a CoreDNS that waits for

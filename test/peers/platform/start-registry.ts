@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { freePorts } from '../free-ports.ts';
 import { startProcess } from '../kube-apiserver/start-control-plane.ts';
 
@@ -23,7 +24,7 @@ export async function startRegistry(opened: AsyncDisposableStack, tokens?: { fro
   await writeFile(join(folder, 'users'), `${login.user}:${bcrypt}\n`);
   await writeFile(join(folder, 'config.yml'), JSON.stringify(config));
   opened.defer(startProcess('docker-registry', ['serve', 'config.yml'], folder));
-  await vi.waitFor(() => fetch(`http://${host}/`), { timeout: 60_000 });
+  await vi.waitFor(() => fetch(`http://${host}/`), { timeout: hangLimit });
   return host;
 }
 

@@ -19,7 +19,7 @@ beforeAll(async () => {
   await buildControlPlane();
   server = await startFluxSource(programs.source);
   opened.defer(() => server.stop());
-}, 45 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
 const [name, namespace] = ['postgres-orders', 'tenant-shop'];
@@ -45,7 +45,7 @@ async function deliver(source: FluxSource, nodes: number, edit = (text: string) 
   return server.push('fleet', 'main', tree);
 }
 
-describe.concurrent('a database instance, with the real Flux controllers', { timeout: 1_200_000 }, () => {
+describe.concurrent('a database instance, with the real Flux controllers', () => {
   it.each(['git', 'a registry'])(
     'installs from our chart in %s, rejects more replicas than the rack has nodes until it grows, refuses to shrink, and outlives its release',
     async (from) => {

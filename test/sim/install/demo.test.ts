@@ -13,4 +13,4 @@ it('killing the demo also stops its command', async () => {
   // The command writes to the same pipe, which closes only when both have exited.
   demo.stdout.resume();
   await once(demo.stdout, 'end');
-}, 60_000);
+});

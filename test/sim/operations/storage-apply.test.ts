@@ -4,6 +4,7 @@ import { connectKube, readStorage } from '../../../cluster/index.ts';
 import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
 import { startLinstor } from '../../../simulator/linstor/start-linstor.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { withTestRack } from '../harness/with-test-rack.ts';
 
@@ -118,7 +119,7 @@ it.concurrent('node remove evacuates replicas first and only once, refuses if th
       const holders = async () =>
         (await readStorage(kube))?.replicas.map(({ resource, node }) => `${resource} ${node}`);
       await vi.waitFor(async () => expect(await holders()).toEqual(['orders node-1', 'orders node-2']), {
-        timeout: 60_000,
+        timeout: hangLimit,
       });
 
       const reset = ['reset', 'node-1', 'rack.yaml', '--yes', '--confirm', 'node-1'];

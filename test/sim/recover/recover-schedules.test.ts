@@ -76,14 +76,10 @@ const live = (turns: readonly Turn[]) =>
       ]);
   });
 
-it(
-  'no sequence of failures, returns, removals and replacements loses quorum, duplicates a member, or wipes a machine that was not named',
-  { timeout: isExhaustive ? 7_200_000 : 600_000 },
-  () =>
-    fc.assert(fc.asyncProperty(fc.array(turn, { minLength: 4, maxLength: 7 }), live), {
-      examples: [[hardest]],
-      numRuns: isExhaustive ? 25 : 1,
-      seed: 15,
-      endOnFailure: true,
-    }),
-);
+it('no sequence of failures, returns, removals and replacements loses quorum, duplicates a member, or wipes a machine that was not named', () =>
+  fc.assert(fc.asyncProperty(fc.array(turn, { minLength: 4, maxLength: 7 }), live), {
+    examples: [[hardest]],
+    numRuns: isExhaustive ? 25 : 1,
+    seed: 15,
+    endOnFailure: true,
+  }));

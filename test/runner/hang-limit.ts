@@ -1,0 +1,5 @@
+/**
+ * How long a test waits for anything, in milliseconds. It only ends a hang: no test measures speed with it, and a busy
+ * computer stays far below it.
+ */
+export const hangLimit = 10 * 60_000;
