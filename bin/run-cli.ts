@@ -5,6 +5,8 @@ import about from '../package.json' with { type: 'json' };
 import { createProgram } from './create-program.ts';
 import type { Cli } from './session/cli.ts';
 import { isInteractiveTerminal } from './session/is-interactive-terminal.ts';
+import { defaultActivity } from './session/printing/default-activity.ts';
+import { ProgressLine } from './session/printing/progress-line.ts';
 import { quoteArgument } from './session/printing/quote-argument.ts';
 import { timeoutFromEnvironment } from './session/timeout-option.ts';
 import type { World } from './session/world.ts';
@@ -26,15 +28,22 @@ export async function runCli(argv: readonly string[], world: World): Promise<Exi
     world.err.write(`error: RACKWRIGHT_TIMEOUT ${thrown.message}\n`);
     return 4;
   }
+  let progress: ProgressLine | undefined;
   try {
     if (argv.every((word) => word === '--readonly') && isInteractiveTerminal(world)) {
       const { runTui } = await import('./tui/run-tui.ts');
       return await runTui({ readonly: argv.length > 0 }, world);
     }
-    await createProgram(cli, about.version, argv[0]).parseAsync(argv, { from: 'user' });
+    await createProgram(cli, about.version, argv[0])
+      .hook('preAction', (_, command) => {
+        progress = ProgressLine.open(world, defaultActivity(command));
+      })
+      .parseAsync(argv, { from: 'user' });
     return exitCode;
   } catch (thrown) {
     if (!(thrown instanceof CommanderError)) throw thrown;
     return thrown.exitCode === 0 ? 0 : 4;
+  } finally {
+    progress?.close();
   }
 }
