@@ -15,8 +15,6 @@ const suite = (name: string, include: string[], testTimeout = testLimit) => ({
     hookTimeout: 2 * testTimeout,
     expect: { poll: { timeout: hangLimit } },
     setupFiles: ['test/runner/stretch-timeouts.ts', ...(name === 'unit' ? ['test/fakes/reset-timeouts.ts'] : [])],
-    // These suites start the real command against machines that run in real time.
-    ...(['terminal', 'firmware'].includes(name) && { env: { RACKWRIGHT_TIMEOUT: '1m' } }),
     // Unit test files share loaded modules, which halves their time.
     ...(name === 'unit' && { isolate: false }),
   },

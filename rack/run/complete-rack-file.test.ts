@@ -8,6 +8,7 @@ import type { Event } from '../../core/event.ts';
 import { millis, minutes, seconds } from '../../core/values/millis.ts';
 import { labMachines } from '../../simulator/lab-scenario.fixture.ts';
 import { type SimRack, startRack } from '../../simulator/sim-rack.ts';
+import { scaledClock } from '../../simulator/time/scaled-clock.ts';
 import { shareTime } from '../../simulator/time/shared-time.ts';
 import { parseRackFile } from '../file/parse-rack-file.ts';
 import { completeRackFile } from './complete-rack-file.ts';
@@ -127,7 +128,7 @@ describe('completeRackFile', () => {
     await powerOn();
     // The timeout expires just as they start to settle.
     let late = 0;
-    const clock = { ...world.clock, monotonic: () => millis(world.clock.monotonic() + late) };
+    const clock = { ...scaledClock(world.clock, 1), monotonic: () => millis(world.clock.monotonic() + late) };
     const emit = (event: Event) => {
       if (event.type === 'step.waiting' && event.reason.startsWith('2 machines match; selecting')) late = minutes(30);
     };

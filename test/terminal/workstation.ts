@@ -14,6 +14,7 @@ export class Workstation {
   readonly directory: string;
   readonly #namespace: string;
   readonly #opened: { stop(): Promise<void> }[] = [];
+  #hasRack = false;
 
   private constructor(directory: string, namespace: string) {
     this.directory = directory;
@@ -48,6 +49,7 @@ export class Workstation {
       ...[process.execPath, program, bootAddress, String(speed), String(disks)],
     ]);
     this.#opened.push(rack);
+    this.#hasRack = true;
     await rack.until('the rack', (printed) => printed.includes('the rack is on') || undefined);
   }
 
@@ -61,6 +63,8 @@ export class Workstation {
       'LANG=C.UTF-8',
       'PS1=$ ',
       'TERM=xterm-256color',
+      // Unlike the demo's, this rack runs in real time and is slow on a busy computer.
+      ...(this.#hasRack ? ['RACKWRIGHT_TIMEOUT=1m'] : []),
       ...variables,
     ];
     const terminal = await Terminal.open({ directory: this.directory, name, inside: [...this.#inside(), ...env] });

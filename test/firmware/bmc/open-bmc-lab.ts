@@ -53,7 +53,7 @@ export async function openBmcLab(bmc: { readonly port: number } & Record<string,
   await writeFile(join(folder, 'console'), '');
   const login = [`RACKWRIGHT_BMC_USER=${bmcLogin.user}`, `RACKWRIGHT_BMC_PASSWORD=${bmcLogin.password}`];
   const operator = ['-i', '-C', folder, `HOME=${folder}`, `PATH=${folder}:${process.env['PATH']}`, ...login];
-  const command = [...operator, process.execPath, resolve('dist/bin/rackwright.js')];
+  const command = [...operator, 'RACKWRIGHT_TIMEOUT=1m', process.execPath, resolve('dist/bin/rackwright.js')];
   return {
     folder,
     network,

@@ -55,8 +55,11 @@ describe('limitConnections', () => {
   });
 
   it('resets the connection of a client that stops reading', async () => {
-    const { ask: sendRequest, asked: requests } = await serving({ total: 100, perAddress: 2, timeoutMillis: 50 });
+    const { ask: sendRequest, asked: requests } = await serving({ total: 100, perAddress: 2, timeoutMillis: 600_000 });
     const still = await sendRequest('127.0.0.2');
+    expect(requests[0]!.socket.timeout).toBe(600_000);
+    // Shortened only now, so that it cannot expire before the request has arrived.
+    requests[0]!.socket.setTimeout(50);
     still.client.pause();
     const failed = once(still.client, 'error');
     requests[0]!.response.write(Buffer.alloc(64 * 1024 * 1024));
