@@ -58,7 +58,9 @@ export { type DesiredReplicas, readDesiredReplicas } from './linstor/read-desire
 export { readLoneSnapshots } from './linstor/read-lone-snapshots.ts';
 export { readPaths } from './linstor/read-paths.ts';
 export { readStorage } from './linstor/read-storage.ts';
+export { findSatellitePod, type SatellitePod } from './linstor/satellite-pod.ts';
 export type { StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
+export { markStuckPrimaries } from './linstor/stuck-primaries.ts';
 export { readLocalVolumes } from './openebs/read-local-volumes.ts';
 export { diffPlatform, type PlatformDifference } from './platform-diff/diff-platform.ts';
 export { chartsFolder, serviceCharts } from './services/chart/service-charts.ts';

@@ -46,7 +46,7 @@ export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
 export { cloneNode } from './document/clone-node.ts';
 export { readYaml } from './document/read-yaml.ts';
-export { contractOf, findContract, type TalosContract } from './document/talos-contract.ts';
+export { contractOf, findContract, isContractAtLeast, type TalosContract } from './document/talos-contract.ts';
 export { yamlLimits } from './document/yaml-limits.ts';
 export { type CertificateAndKey, createCa } from './keys/certificates/certificate.ts';
 export { createAdminKeys, createClientKeys } from './keys/certificates/client-certificate.ts';
@@ -86,6 +86,7 @@ export { ConsoleCertificates } from './reading/console-certificates.ts';
 export { describePull } from './reading/describe-pull.ts';
 export { isBootstrapRequested } from './reading/is-bootstrap-requested.ts';
 export { openTalosReader, type TalosReader } from './reading/open-reader.ts';
+export { type BlockUsage, readBlockUsage } from './reading/read-block-usage.ts';
 export {
   type BootEntries,
   fallbackKey,

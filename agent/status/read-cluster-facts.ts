@@ -8,6 +8,7 @@ import {
   isOutOfService,
   type KubeClient,
   type KubeObject,
+  markStuckPrimaries,
   nodeReadiness,
   readPlatform,
   readStorage,
@@ -54,7 +55,12 @@ export async function readClusterFacts(
       onProgress,
     ),
     queues.controlplane((signal) => cluster.kube((client) => readKubernetes(client, spec, clock.now(), signal))),
-    queues.controlplane(async (signal) => ({ reading: await cluster.kube((client) => readStorage(client, signal)) })),
+    queues.controlplane(async (signal) => ({
+      reading: await cluster.kube(async (client) => {
+        const reading = await readStorage(client, signal);
+        return reading && markStuckPrimaries(client, reading, signal);
+      }),
+    })),
   ]);
   const storage = isNoResponse(volumes) ? volumes : volumes.reading && storageReport(volumes.reading);
   // Without Kubernetes it is unknown whether LINSTOR is installed.

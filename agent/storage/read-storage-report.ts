@@ -1,4 +1,4 @@
-import { readStorage, type StorageReading } from '../../cluster/index.ts';
+import { markStuckPrimaries, readStorage, type StorageReading } from '../../cluster/index.ts';
 import { defineFault } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
@@ -50,5 +50,5 @@ export async function requireStorageReading(
 ): Promise<StorageReading> {
   const reading = await kube((client) => readStorage(client, signal));
   if (reading === undefined || reading.nodes.length === 0) throw noLinstor({ rack });
-  return reading;
+  return kube((client) => markStuckPrimaries(client, reading, signal));
 }

@@ -44,6 +44,9 @@ function volumeLines(replicas: readonly Replica[], { nodes }: StorageReading): L
   const isAlone = diskfulCount < 2 && replicas.some(({ hasDrbd }) => hasDrbd);
   const findings = resourceFindings(replicas, nodes);
   const problems = [
+    ...replicas
+      .filter(({ isStuckPrimary }) => isStuckPrimary)
+      .map(({ node }) => `stuck Primary on ${node}, where it is not attached, so no other node can mount it`),
     ...findings.map(({ message }) => message),
     ...(isAlone ? ['the volume has no second DRBD replica'] : []),
   ];

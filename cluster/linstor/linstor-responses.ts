@@ -47,6 +47,7 @@ export const resourcesResponse = z.array(
     name: z.string(),
     node_name: z.string(),
     flags,
+    state: z.object({ in_use: z.boolean().optional() }).optional(),
     layer_object: layer,
     volumes: z
       .array(

@@ -55,7 +55,14 @@ const poolOf = (pool: LinstorResponses['pools'][number]): StoragePool => ({
   problems: pool.reports.map(({ message }) => message ?? 'LINSTOR reports an error without a message'),
 });
 
-function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorResponses['resources'][number]): Replica {
+function replicaOf({
+  name,
+  node_name,
+  flags,
+  state: role,
+  layer_object,
+  volumes,
+}: LinstorResponses['resources'][number]): Replica {
   const drbd = layersOf(layer_object).find(({ type }) => type === 'DRBD');
   const minors = (drbd?.drbd?.drbd_volumes ?? []).map((one) => one.drbd_volume_definition?.minor_number);
   return {
@@ -65,6 +72,7 @@ function replicaOf({ name, node_name, flags, layer_object, volumes }: LinstorRes
     isDiskless: flags.includes('DISKLESS'),
     hasDrbd: drbd !== undefined,
     ...(drbd?.drbd?.promotion_score === 0 && { isUnusable: true }),
+    ...(drbd !== undefined && role?.in_use === true && { isPrimary: true }),
     minors: minors.filter((minor) => minor !== undefined),
     sizeBytes: bytesOf(drbd?.drbd?.drbd_volumes[0]?.usable_size_kib),
     connections: mapStates(drbd?.drbd?.connections ?? {}, ({ connected, message = 'not connected' }) =>

@@ -9,6 +9,10 @@ export interface Replica {
   readonly hasDrbd: boolean;
   /** DRBD would refuse writes here, for example after losing quorum. The disk state may still be `UpToDate`. */
   readonly isUnusable?: boolean;
+  /** DRBD is Primary here. */
+  readonly isPrimary?: boolean;
+  /** Primary although Kubernetes has not attached the volume here. Set only by `markStuckPrimaries`. */
+  readonly isStuckPrimary?: boolean;
   /** Device minor numbers: 1000 for `/dev/drbd1000`. */
   readonly minors: readonly number[];
   /** The usable size. */

@@ -1,6 +1,7 @@
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { storageDisks } from '../../rack/machines/matching/resolve-disk.ts';
 import { resolveMachine } from '../../rack/machines/matching/resolve-machines.ts';
+import { contractOf, isContractAtLeast } from '../../talos/index.ts';
 import { fail, pass, type RackCheck, type RackSubject, unknown } from './check.ts';
 
 const push = 'Run rackwright node-agent push, and make sure that the nodes can reach the registry.';
@@ -13,10 +14,10 @@ export const nodeAgentCheck: RackCheck = {
     const { spec, probes } = subject;
     const { nodeAgent: image } = spec;
     if (image === undefined) {
-      const names = withUsedStorageDisks(subject);
+      const names = withHeldStorageDisks(subject);
       if (names.length === 0) return pass('The rack does not need the node agent.');
       return unknown(
-        `Storage disks of ${names.join(', ')} are not empty, and wiping them needs the node agent.`,
+        `Storage disks of ${names.join(', ')} hold LVM or md RAID, and before Talos 1.14 wiping them needs the node agent.`,
         `Set nodeAgent in the rack file. ${push}`,
       );
     }
@@ -34,12 +35,13 @@ const isNeededToInstall = ({ platform, storage, machines }: RackSpec): boolean =
   storage?.driver === 'local' ||
   machines.some(({ pools = [] }) => pools.some(({ mirror, kind }) => mirror && kind === 'lvm-thin'));
 
-/** Names the machines on which a disk that `storage` selects has a partition table or other data. */
-const withUsedStorageDisks = ({ spec, rack }: RackSubject): readonly string[] =>
+/** Names the machines with a storage disk that Talos will activate once it is installed, and cannot release again. */
+const withHeldStorageDisks = ({ spec, rack }: RackSubject): readonly string[] =>
   spec.machines.flatMap((entry) => {
     const resolution = resolveMachine(entry, spec, rack);
     const talos = resolution.kind === 'found' ? resolution.machine.talos : undefined;
     // The disks of an installed machine may already hold its pools.
     const disks = talos?.mode === 'maintenance' ? storageDisks(entry.storage ?? [], talos.disks) : [];
-    return disks.some(({ signatures }) => signatures.length > 0) ? [entry.name] : [];
+    const isHeld = disks.some(({ contents = [] }) => contents.some(({ kind }) => kind === 'lvm' || kind === 'md'));
+    return isHeld && !isContractAtLeast(contractOf(spec.talos.version), 'v1.14') ? [entry.name] : [];
   });

@@ -2,12 +2,14 @@ import { dig, digText } from '../../cluster/kube/kube-object.ts';
 import { isReady } from '../kubernetes/node-object.ts';
 import type { KubeStore } from '../kubernetes/objects/kube-store.ts';
 import type { ServiceResponse } from '../kubernetes/pods/workloads.ts';
-import { okResponse, recordedResponse, successResponse } from './linstor-responses.ts';
+import { errorResponse, okResponse, recordedResponse, successResponse } from './linstor-responses.ts';
 import { freeDisks, type RackMachine, SimPools } from './sim-pools.ts';
 import { SimVolumes } from './sim-volumes.ts';
 
 /** Receives the request body and the value of each `*` in the path. Returning `undefined` means success. */
 type Route = (body: unknown, ...names: string[]) => ServiceResponse | undefined;
+
+const refusal = (message: string | undefined) => (message === undefined ? undefined : errorResponse(message));
 
 /**
  * A LINSTOR controller with a satellite on each node of a simulated rack. Responses follow recordings of a real one
@@ -52,9 +54,9 @@ export class SimLinstor {
       this.volumes.fill(volume, digText((body as unknown[])[0], 'resource', 'node_name') ?? ''),
     'PUT resource-definitions/*/resources/*': (_, volume, node) => this.volumes.fill(volume, node),
     'PUT resource-definitions/*/resources/*/toggle-disk/diskful/*': (_, volume, node) =>
-      this.volumes.fill(volume, node),
+      refusal(this.volumes.toggleDisk(volume, node, 'ADD')),
     'PUT resource-definitions/*/resources/*/toggle-disk/diskless': (_, volume, node) =>
-      void this.volumes.withoutDisk.set(`${volume} ${node}`, 'client'),
+      refusal(this.volumes.toggleDisk(volume, node, 'REMOVE')),
   };
 
   constructor(machines: readonly RackMachine[], store: Pick<KubeStore, 'find' | 'all'>) {

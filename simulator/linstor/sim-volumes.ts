@@ -11,6 +11,12 @@ export class SimVolumes {
   readonly ordered = new Map<string, { readonly pool: string; readonly count: number }>();
   /** Diskless replicas by `VOLUME NODE`: intentionally (`client`) or after a disk error (`detached`). */
   readonly withoutDisk = new Map<string, 'client' | 'detached'>();
+  /** Replicas that are Primary, as `VOLUME NODE`. */
+  readonly primaries = new Set<string>();
+  /** Disk toggles that a satellite has not finished, by `VOLUME NODE`. */
+  readonly toggling = new Map<string, 'ADD' | 'REMOVE'>();
+  /** Nodes whose satellite fails every disk toggle, as it does on a dead disk. */
+  readonly failingSatellites = new Set<string>();
   readonly evacuated = new Set<string>();
   #filling: { readonly volume: string; readonly from: string; readonly to: string; looks: number }[] = [];
 
@@ -24,6 +30,35 @@ export class SimVolumes {
     this.withoutDisk.delete(`${volume} ${to}`);
     this.copies.set(volume, [...new Set([...(this.copies.get(volume) ?? []), to])]);
     this.#filling.push({ volume, from: '', to, looks: 0 });
+  }
+
+  /** Adds or removes the disk of a replica. Returns the error of LINSTOR 1.32.3, which never accepts a second request. */
+  toggleDisk(volume: string, node: string, change: 'ADD' | 'REMOVE'): string | undefined {
+    const key = `${volume} ${node}`;
+    const pending = this.toggling.get(key);
+    if (pending === 'ADD') return 'Addition of disk to resource already requested';
+    if (pending === 'REMOVE') return 'Removal of disk from resource already requested';
+    const hasDisk = (one: string) => this.withoutDisk.get(`${volume} ${one}`) !== 'client';
+    if (hasDisk(node) === (change === 'ADD'))
+      return change === 'ADD' ? 'Resource already has disk' : 'Resource already diskless';
+    if (change === 'REMOVE' && (this.copies.get(volume) ?? []).filter(hasDisk).length <= 1)
+      return 'Cannot remove the disk from the only online resource with a disk';
+    this.toggling.set(key, change);
+    if (this.failingSatellites.has(node)) return `(${node}) Failed to adjust DRBD resource ${volume}`;
+    this.reconnect(node);
+    return undefined;
+  }
+
+  /** A satellite that connects finishes the disk toggles that are marked on its node. */
+  reconnect(node: string): void {
+    this.failingSatellites.delete(node);
+    for (const [key, change] of this.toggling) {
+      const [volume = '', on] = key.split(' ');
+      if (on !== node) continue;
+      this.toggling.delete(key);
+      if (change === 'ADD') this.fill(volume, node);
+      else this.withoutDisk.set(key, 'client');
+    }
   }
 
   uses(node: string, pool: string): boolean {
@@ -73,6 +108,11 @@ export class SimVolumes {
           );
         const isFilling = this.#filling.some(({ volume, to }) => volume === name && to === node);
         const lack = this.withoutDisk.get(`${name} ${node}`);
+        const toggle = this.toggling.get(`${name} ${node}`);
+        const flags = [
+          ...(lack === 'client' ? ['DISKLESS', 'DRBD_DISKLESS'] : []),
+          ...(toggle === undefined ? [] : [`DISK_${toggle}_REQUESTED`]),
+        ];
         const withDisk = isFilling ? 'SyncTarget(17.35%)' : 'UpToDate';
         const state = {
           disk_state: lack === undefined ? withDisk : 'Diskless',
@@ -81,7 +121,8 @@ export class SimVolumes {
         return {
           name,
           node_name: node,
-          ...(lack === 'client' && { flags: ['DISKLESS', 'DRBD_DISKLESS'] }),
+          ...(flags.length > 0 && { flags }),
+          ...(isOnline(node) && { state: { in_use: this.primaries.has(`${name} ${node}`) } }),
           layer_object: { type: 'DRBD', drbd: { connections: peers({ connected: true }) } },
           volumes: [
             {

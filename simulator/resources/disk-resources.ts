@@ -2,7 +2,7 @@ import type { SimDisk } from '../disk/sim-disk.ts';
 import { type NodeResource, resource } from './node-resource.ts';
 
 /** Resources for the disks and their contents, plus the loop device of the Talos root file system. */
-export function diskResources(disks: readonly SimDisk[]): NodeResource[] {
+export function diskResources(disks: readonly SimDisk[], activatesGroups: boolean): NodeResource[] {
   return [
     ...disks.map((disk) => resource('runtime', 'Disks.block.talos.dev', disk.hardware.name, diskSpec(disk))),
     resource('runtime', 'Disks.block.talos.dev', 'loop0', {
@@ -17,7 +17,7 @@ export function diskResources(disks: readonly SimDisk[]): NodeResource[] {
       sub_system: '/sys/class/block',
       symlinks: ['/dev/disk/by-diskseq/9'],
     }),
-    ...disks.flatMap(blockDevices),
+    ...disks.flatMap((disk) => blockDevices(disk, activatesGroups && disk.isActive)),
     ...disks.flatMap(volumes),
   ];
 }
@@ -43,13 +43,13 @@ function diskSpec({ hardware, array, symlinks }: SimDisk): object {
 }
 
 /** The block devices of a disk and its partitions. */
-function blockDevices(disk: SimDisk): NodeResource[] {
+function blockDevices(disk: SimDisk, isHeld: boolean): NodeResource[] {
   const { name } = disk.hardware;
   const device = (id: string, spec: object) =>
     resource('runtime', 'BlockDevices.block.talos.dev', id, { major: 259, minor: 0, generation: 1, ...spec });
   const numbers = new Set(disk.signatures.map(({ partition }) => partition).filter((partition) => partition > 0));
   return [
-    device(name, { type: 'disk', devicePath: `/pci0000:00/${name}` }),
+    device(name, { type: 'disk', devicePath: `/pci0000:00/${name}`, ...(isHeld && { secondaries: ['dm-0'] }) }),
     ...[...numbers].map((partition) =>
       device(disk.partitionName(partition), { type: 'partition', parent: name, partitionNumber: partition }),
     ),
@@ -94,3 +94,24 @@ function volumes(disk: SimDisk): NodeResource[] {
       ),
   ];
 }
+
+/** The physical volumes and thin pools that Talos reports from 1.14 on. */
+export const lvmResources = (disks: readonly SimDisk[]): NodeResource[] => [
+  ...disks.flatMap(({ hardware: { name, path }, signatures, group = '' }) =>
+    signatures.some((one) => one.name === 'lvm2-pv' && one.partition === 0)
+      ? resource('storage', 'LVMPhysicalVolumeStatuses.storage.talos.dev', name, { device: path, vgName: group })
+      : [],
+  ),
+  ...[...new Map(disks.map(({ group, layout }) => [group, layout.thinPool]))].flatMap(([vgName, name]) =>
+    vgName === undefined || name === undefined
+      ? []
+      : resource('storage', 'LVMLogicalVolumeStatuses.storage.talos.dev', `${vgName}-${name}`, {
+          name,
+          vgName,
+          role: 'private',
+          deviceOpen: '',
+          dmPath: `/dev/mapper/${vgName}-${name}`,
+          kernelMinor: '0',
+        }),
+  ),
+];

@@ -1,7 +1,8 @@
 import type { NodeConfig } from '../config/node-config.ts';
 import type { NodeView } from '../node/talos-host.ts';
+import { isTalosAtLeast } from '../node/talos-release.ts';
 import { bootResources } from './boot-resources.ts';
-import { diskResources } from './disk-resources.ts';
+import { diskResources, lvmResources } from './disk-resources.ts';
 import { linkResources } from './link-resources.ts';
 import { type NodeResource, resource } from './node-resource.ts';
 import { staticPodResources } from './static-pod-resources.ts';
@@ -22,7 +23,8 @@ export function resourcesOf(node: NodeView): readonly NodeResource[] {
     }),
     ...hardwareResources(),
     ...linkResources(node),
-    ...diskResources(disks),
+    ...diskResources(disks, node.config !== undefined),
+    ...(isTalosAtLeast(node.version, 14) ? lvmResources(disks) : []),
     ...volumeResources(node),
     ...bootResources(node),
     ...staticPodResources(node),

@@ -7,7 +7,7 @@ import { type DataDisk, resolveDataDisks } from './data-disks.ts';
 import type { MachineDiskObservation } from './inspect-disks.ts';
 
 export interface NonEmptyDataDisk extends DataDisk {
-  /** The contents that the node agent found. */
+  /** The contents that Talos or the node agent found. */
   readonly held: DiskContents;
 }
 

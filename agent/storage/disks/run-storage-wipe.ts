@@ -9,8 +9,9 @@ import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf } from '../../../rack/run/run-outcome.ts';
-import { nodeAgentClient } from '../node-agent/node-agent-client.ts';
+import { nodeAgentClient, noNodeAgent } from '../node-agent/node-agent-client.ts';
 import { disksInUse, noDataDisks } from './disk-faults.ts';
+import { diskWiper } from './disk-wiper.ts';
 import { diskInspector } from './inspect-disks.ts';
 import { type DiskContentsResult, type NonEmptyDataDisk, readDiskContents } from './read-disk-contents.ts';
 import { type PlannedDisks, viewDataDisks } from './view-data-disks.ts';
@@ -37,7 +38,10 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
       const { spec } = rack.options.rackFile;
       const machines = machinesToChange(rack, only).filter(({ storage = [] }) => storage.length > 0);
       if (machines.length === 0) throw noDataDisks({ rack: spec.name });
-      const deps = { look: diskInspector(rack), agent: nodeAgentClient(spec, rack.cluster.kube, rack.ports.clock) };
+      const inspect = diskInspector(rack);
+      const agent = nodeAgentClient(spec, rack.cluster.kube, rack.ports.clock);
+      const wiper = diskWiper({ spec, inspect, agent, talos: rack.cluster.talos });
+      const deps = { look: inspect, agent: wiper };
       const found = new Map<string, DiskContentsResult>();
       const inspections = machines.map((entry) =>
         inspectDisksStep(entry, deps, answerTimeout, (disks) => found.set(entry.name, disks)),
@@ -55,7 +59,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
       const plan = planned.map(({ entry, disks }) => wipeDisks({ ...deps, entry, approved: disks }));
       const view = await viewDataDisks(rack, planned, plan, {
         check: 'data-disks-unused',
-        hint: 'Disks that are in use are never wiped.',
+        hint: 'Disks that are in use are never wiped. Where Talos alone cannot wipe a disk, set nodeAgent in the rack file.',
       });
       const names = wiped.map(({ entry }) => entry.name);
       return {
@@ -63,6 +67,8 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
         async ensureReady() {
           const [held] = planned.filter(({ reasons }) => reasons.length > 0);
           if (held === undefined || wiped.length > 0) return undefined;
+          if (wiper.lacksAgent(held.entry.name))
+            throw noNodeAgent({ rack: spec.name, why: `${held.entry.name}: ${held.reasons.join('; ')}` });
           throw disksInUse({ name: held.entry.name, reasons: held.reasons });
         },
         ask: () => requestApproval(view, names, approval),
@@ -74,7 +80,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
     },
   });
 
-/** A read-only step that runs before planning: the node agent reports the contents of the disks. */
+/** A read-only step that runs before planning: reads the contents of the disks. */
 const inspectDisksStep = (
   entry: MachineSpec,
   { look, agent }: Pick<WipeDisksOptions, 'look' | 'agent'>,
@@ -100,8 +106,8 @@ interface PlannedWipe extends PlannedDisks {
 }
 
 /**
- * Plans the wipe of one machine; empty if its disks are blank. Shows the node agent's findings, which are more detailed
- * than those of Talos.
+ * Plans the wipe of one machine; empty if its disks are blank. Shows the findings of the wiper, which include
+ * volume groups.
  */
 function plannedWipe(entry: MachineSpec, found: DiskContentsResult | undefined): readonly PlannedWipe[] {
   if (found?.kind === 'refused') return [{ entry, disks: [], reasons: found.reasons }];

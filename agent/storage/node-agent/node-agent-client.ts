@@ -47,10 +47,11 @@ export interface NodeAgentClient {
   examine(node: string, signal?: AbortSignal): Promise<NodeReport>;
 }
 
-const noNodeAgent = defineFault<{ rack: string }>('agent/no-node-agent', {
+export const noNodeAgent = defineFault<{ rack: string; why?: string }>('agent/no-node-agent', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ rack }) => `This operation needs the node agent, but the rack file of ${rack} sets no nodeAgent image`,
+  title: ({ rack, why }) =>
+    `This operation needs the node agent, but the rack file of ${rack} sets no nodeAgent image${why === undefined ? '' : `: ${why}`}`,
   state: () => 'Nothing was started on any machine.',
   remedy: () => 'Set nodeAgent to an image name in your registry, then run: rackwright node-agent push',
 });

@@ -9,6 +9,7 @@ import { isDetached, planReplicas, type ReplicaChange } from './plan-replicas.ts
 import { queryDrbdState } from './query-drbd-state.ts';
 import type { RepairDeps } from './repair-deps.ts';
 import { repairRefused } from './repair-faults.ts';
+import { demoteStep, isStaleInLinstor, restartSatelliteStep } from './satellite-steps.ts';
 import { waitForHealthyVolume } from './wait-for-volume.ts';
 
 export interface Repairs {
@@ -35,8 +36,12 @@ export async function proposeRepairs(
   );
   const { orders, short } = planReplicas(reading, desired);
   const stepsByVolume = new Map<string, Plan>();
-  for (const resource of all.keys()) {
+  for (const [resource, parts] of all) {
     const steps = [
+      ...parts.filter(({ isStuckPrimary }) => isStuckPrimary).map((replica) => demoteStep(replica, deps)),
+      ...parts
+        .filter((replica) => isStaleInLinstor(replica, endsOf(resource).get(replica.node)))
+        .map((replica) => restartSatelliteStep(replica, deps)),
       ...unhealthy
         .filter((one) => one.resource === resource)
         .flatMap((volume) => connectionSteps(volume, endsOf(resource), deps)),
@@ -105,6 +110,9 @@ export function addReplicaStep({ resource, node, title, order }: ReplicaChange, 
     async check(_past, signal) {
       const part = (await read(signal)).replicas.find((one) => one.resource === resource && one.node === node);
       if (part !== undefined && !part.isDiskless && !isDetached(part)) return done;
+      // Before 1.34, LINSTOR refuses a second request. It continues the first one when the satellite reconnects.
+      if (part?.flags.includes('DISK_ADD_REQUESTED'))
+        return blocked(`LINSTOR is adding the disk; if that has failed, restart the linstor-satellite pod on ${node}`);
       return wasTried
         ? blocked('the replica is still Diskless; if the disk has failed, see docs/runbooks/dead-disk.md')
         : todo('no diskful replica on this node');

@@ -1,4 +1,10 @@
-import { type LinstorRequest, type StorageReading, sendToLinstor } from '../../../cluster/index.ts';
+import {
+  findSatellitePod,
+  type LinstorRequest,
+  type SatellitePod,
+  type StorageReading,
+  sendToLinstor,
+} from '../../../cluster/index.ts';
 import type { Clock } from '../../../core/ports.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { type NodeAgentClient, nodeAgentClient } from '../node-agent/node-agent-client.ts';
@@ -8,6 +14,7 @@ export interface RepairDeps {
   /** Reads LINSTOR. Throws `agent/no-linstor` instead of returning an empty reading. */
   readonly read: (signal: AbortSignal) => Promise<StorageReading>;
   readonly tell: (request: LinstorRequest, signal: AbortSignal) => Promise<void>;
+  readonly satellite: (node: string, signal: AbortSignal) => Promise<SatellitePod>;
   readonly agent: Pick<NodeAgentClient, 'listen' | 'link'>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
 }
@@ -16,6 +23,7 @@ export interface RepairDeps {
 export const repairDeps = ({ cluster: { kube }, options, ports: { clock } }: OpenRack): RepairDeps => ({
   clock,
   agent: nodeAgentClient(options.rackFile.spec, kube, clock),
+  satellite: (node, signal) => kube((client) => findSatellitePod(client, node, signal)),
   tell: (request, signal) => kube((client) => sendToLinstor(client, request, signal)),
   read: (signal) => requireStorageReading(options.rackFile.spec.name, kube, signal),
 });

@@ -31,7 +31,7 @@ export function storageHandlers(node: TalosNode): TalosHandlers<typeof StorageSe
           throw new Refusal(status.FAILED_PRECONDITION, `blockdevice "${device}" is in use by volume "${volume}"`);
         }
         const signature = disk.signatures.find(({ partition }) => partition === (part?.partition ?? 0));
-        if (signature?.name === 'lvm2-pv' && isActive(node) && !skipSecondaryCheck) {
+        if (signature?.name === 'lvm2-pv' && disk.isActive && isActive(node) && !skipSecondaryCheck) {
           throw new Refusal(status.FAILED_PRECONDITION, `blockdevice "${device}" is in use by disk "dm-0"`);
         }
         return () => {
@@ -67,12 +67,22 @@ const volumeOn = (node: TalosNode, disk: SimDisk, partition: number | undefined)
 /** Talos activates the volume groups that it finds at boot, but not in maintenance mode. */
 const isActive = (node: TalosNode) => node.isConfigured;
 
-/** machine.LVMService of Talos 1.14; the simulated disks hold no volume groups. */
-export function lvmHandlers(): TalosHandlers<typeof LVMService> {
+/** machine.LVMService of Talos 1.14. Only whole volume groups can be removed. */
+export function lvmHandlers(node: TalosNode): TalosHandlers<typeof LVMService> {
   const absent = () => {
     throw new Refusal(status.NOT_FOUND, 'not found');
   };
-  return { logicalVolumeRemove: absent, volumeGroupRemove: absent, physicalVolumeRemove: absent };
+  return {
+    logicalVolumeRemove: absent,
+    physicalVolumeRemove: absent,
+    volumeGroupRemove({ volumeGroup }) {
+      const members = node.host.disks.filter(({ group }) => group === volumeGroup);
+      if (members.length === 0) absent();
+      for (const disk of members) Object.assign(disk, { group: undefined, isActive: false, layout: {} });
+      node.change({});
+      return {};
+    },
+  };
 }
 
 /** machine.MDService of Talos 1.14; the simulated disks hold no arrays. */

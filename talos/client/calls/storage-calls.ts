@@ -1,5 +1,6 @@
 import { minutes } from '../../../core/values/millis.ts';
 import { LVMService, MDService } from '../../gen/machine/array_pb.ts';
+import { MachineService } from '../../gen/machine/machine_pb.ts';
 import { StorageService, BlockDeviceWipeDescriptor_Method as WipeMethod } from '../../gen/storage/storage_pb.ts';
 import type { CallOptions } from '../../wire/call-deadline.ts';
 import { callUnary, ensureUnary } from '../../wire/grpc-call.ts';
@@ -22,6 +23,8 @@ export interface WipeDevice {
 
 /** Destroys data without confirmation. Devices in use are refused with `talos/not-ready`. */
 export interface StorageCalls {
+  /** Lists the source of each mount, such as `/dev/sdb1`. Read-only. */
+  mountSources(options?: CallOptions): Promise<readonly string[]>;
   /** Talos validates all devices first, then wipes them in turn. Times out after 2 minutes. */
   wipeDevices(devices: readonly WipeDevice[], options?: CallOptions): Promise<void>;
   /** This and the next three calls need Talos 1.14 or later. Each also succeeds if the target does not exist. */
@@ -37,6 +40,10 @@ export interface StorageCalls {
 export function storageCalls(channel: GrpcChannel): StorageCalls {
   const lvm = LVMService.method;
   return {
+    async mountSources(options) {
+      const { messages } = await callUnary(channel, MachineService.method.mounts, {}, options);
+      return messages.flatMap(({ stats }) => stats.map(({ filesystem }) => filesystem));
+    },
     async wipeDevices(devices, options) {
       const request = {
         devices: devices.map(({ name, method = 'FAST', dropPartition = false, skipVolumeCheck = false }) => ({

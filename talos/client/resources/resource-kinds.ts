@@ -160,6 +160,26 @@ export const resourceKinds = {
     'MountStatuses.block',
     z.object({ source: text, target: text, filesystem: text, readOnly: flag }),
   ),
+  lvmPhysicalVolumes: kind(
+    'storage',
+    'LVMPhysicalVolumeStatuses.storage',
+    z.object({ device: z.string(), vgName: z.string() }),
+    since114,
+  ),
+  /** The values are columns of `lvs`. `deviceOpen` is `open`, `unknown` or empty. */
+  lvmLogicalVolumes: kind(
+    'storage',
+    'LVMLogicalVolumeStatuses.storage',
+    z.object({
+      name: z.string(),
+      vgName: z.string(),
+      role: z.string(),
+      deviceOpen: z.string(),
+      dmPath: z.string(),
+      kernelMinor: z.string(),
+    }),
+    since114,
+  ),
   linkStatuses: kind(
     'network',
     'LinkStatuses.net',

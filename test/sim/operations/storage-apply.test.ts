@@ -90,6 +90,36 @@ it.concurrent('storage apply creates a pool on exactly the data disks, once acro
     },
   ));
 
+it.concurrent('on Talos 1.14, a disk with an old volume group becomes a pool without the node agent', () => {
+  const recent = { ...size, talosVersion: 'v1.14.5' };
+  return withTestRack(
+    111,
+    {
+      change: (scenario) => resizeScenario(scenario, recent),
+      changeFile: (text) => withStorage(resizeRackFile(text, recent)).replace(/^nodeAgent: .*$/m, ''),
+    },
+    async (testRack) => {
+      expectExit(await testRack.up(), 0);
+      await startLinstor((await testRack.file('demo.kubeconfig')).text);
+      const contents = () =>
+        ['node-1', 'node-2'].flatMap((name) => testRack.rack.machine(name).disks.map(({ signatures }) => signatures));
+      const before = contents();
+      const wipe = ['storage', 'wipe', 'rack.yaml', '--yes'];
+      const refused = await testRack.run(wipe);
+      expectExit(refused, 3, 'installer/not-approved');
+      const [lost] = refused.events.find((event) => event.type === 'plan.proposed')?.plan.machines ?? [];
+      expect(lost?.pool?.[0]?.signatures).toContain('lvm2-pv');
+      expect(contents()).toEqual(before);
+
+      expectExit(await testRack.run([...wipe, '--confirm', 'node-2']), 0);
+      expect(contents().filter((now, at) => now !== before[at])).toEqual([[]]);
+      expectExit(await testRack.run(['storage', 'apply', 'rack.yaml', '--yes']), 0);
+      const reused = testRack.rack.machine('node-2').disks.find(({ hardware }) => hardware.serial === 'S64GNE0T700221');
+      expect(reused?.group).toBe('linstor_data');
+    },
+  );
+});
+
 const three = { controlPlanes: 1, workers: 3 };
 const oneEach = Object.fromEntries([1, 2, 3].map((at) => [`node-${at}`, [{ serial: `S64GNE0T7002${at}1` }]]));
 
