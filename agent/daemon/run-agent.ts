@@ -21,6 +21,7 @@ export const runAgent = (
   ports: RackPorts & Pick<DrillPorts, 'inScratchFolder'>,
 ): Promise<ExitCode> =>
   runOnRack(options, ports, ({ pause: signal, emit, look, stateDirectory, rackFile }) => ({
+    servesBoots: 'always',
     steps: async () => [],
     async work(rack) {
       const { name, agent } = rackFile.spec;

@@ -62,6 +62,11 @@ async function propose(
   const removed = wish === 'off' ? [] : entries.flatMap((entry) => removedMachineFor(rack, entry) ?? []);
   return {
     view,
+    async ensureReady() {
+      const bootsFromNetwork = wish !== 'off' && entries.some(({ name }) => !rack.memory.installOf(name).wasStarted);
+      if (bootsFromNetwork && !rack.options.readOnly) await rack.bootServer.tryStart();
+      return undefined;
+    },
     async ask() {
       for (const one of removed)
         rack.options.emit({ type: 'plan.doubted', reason: `${one.name}: ${describeRemoval(one)}` });

@@ -46,7 +46,6 @@ function splitOverrides(typed: readonly string[]): Pick<RecoverOptions, 'overrid
 
 function recover(options: RecoverOptions): RackJob {
   return {
-    bootsOnDemand: true,
     isFixed: isImmutableSetting,
     steps: async (rack) => [
       // The gates of an install cannot be overridden.
@@ -59,9 +58,9 @@ function recover(options: RecoverOptions): RackJob {
     ],
     async work(rack) {
       const first = await readRecoveryFacts(rack);
-      // DHCP requests reveal the address of a machine that has lost its config, and a replacement may already be booting.
+      // DHCP requests reveal the address of a machine that has lost its config.
       if (!options.readOnly && first.machines.some(({ talos }) => isNoResponse(talos)))
-        await rack.bootServer.tryStart();
+        await rack.bootServer.listen();
       const outcome = await repairMostSevere(rack, options, first);
       if (outcome.kind !== 'failed' || !outcome.faults.some(({ code }) => code === 'installer/not-silent'))
         return outcome;

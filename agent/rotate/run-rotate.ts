@@ -33,6 +33,7 @@ const membersOf = (rack: OpenRack) => upgradeOrder(installedMachines(rack, []), 
 
 const rotate = ({ authority, approval, answerTimeout, rackFile: { spec }, emit }: RotateOptions): RackJob =>
   operate({
+    servesBoots: 'never',
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });
       const rotating = (await rack.secrets.rotation())?.authority ?? authority;

@@ -33,7 +33,6 @@ export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> 
 
 /** Runs the parts in sequence. Each has its own plan and confirmation prompt. */
 const runPartsInSequence = (options: Options): RackJob => ({
-  bootsOnDemand: true,
   acceptsTalosconfig: true,
   async steps(rack) {
     const { only, pace, rackFile, parts } = options;

@@ -7,29 +7,43 @@ export interface BootServerSwitch {
   readonly start: () => Promise<void>;
   /** Starts it if this host can. Returns why it cannot. */
   readonly tryStart: () => Promise<string | undefined>;
+  /**
+   * Observes DHCP requests, if this host can, without offering a boot file until `start`. They reveal a machine that is
+   * alive at another address.
+   */
+  readonly listen: () => Promise<void>;
   readonly stop: () => Promise<void>;
 }
 
-export function bootServerSwitch(serve: () => Promise<{ close(): Promise<void> }>): BootServerSwitch {
+export function bootServerSwitch(
+  serve: (mayAnswer: () => boolean) => Promise<{ close(): Promise<void> }>,
+): BootServerSwitch {
   let serving: ReturnType<typeof serve> | undefined;
-  const start = async () => {
-    serving ??= serve();
+  let mayAnswer = false;
+  const open = async () => {
+    serving ??= serve(() => mayAnswer);
     await serving.catch((thrown: unknown) => {
       serving = undefined;
       throw thrown;
     });
   };
+  const start = () => {
+    mayAnswer = true;
+    return open();
+  };
+  const failureOf = (opening: Promise<void>) =>
+    opening.then(
+      () => undefined,
+      (thrown: unknown) => {
+        const fault = faultFrom(thrown);
+        if (fault.kind === 'bug') throw fault;
+        return fault.message;
+      },
+    );
   return {
     start,
-    tryStart: () =>
-      start().then(
-        () => undefined,
-        (thrown: unknown) => {
-          const fault = faultFrom(thrown);
-          if (fault.kind === 'bug') throw fault;
-          return fault.message;
-        },
-      ),
+    tryStart: () => failureOf(start()),
+    listen: async () => void (await failureOf(open())),
     async stop() {
       const server = await serving?.catch(() => undefined);
       serving = undefined;

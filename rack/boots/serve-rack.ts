@@ -54,6 +54,8 @@ export interface RackService {
   readonly files: Files;
   readonly clock: Clock;
   readonly random: Random;
+  /** While this is false, requests are only observed. */
+  readonly mayAnswer?: () => boolean;
   /** How long machines that are not in the rack file may also boot Talos. */
   readonly discoverFor?: Millis | undefined;
   /** Interfaces to serve even if they are wireless or have the default route, in addition to those in the rack file. */
@@ -65,7 +67,7 @@ export interface RackService {
  * `installer/interface-*`, `platform/*`, `pxe/*`.
  */
 export async function serveRack(options: RackService): Promise<{ close(): Promise<void> }> {
-  const { spec, directory, watch, journal, cache, discoverFor, allowInterfaces = [], ...ports } = options;
+  const { spec, directory, watch, journal, cache, discoverFor, allowInterfaces = [], mayAnswer = () => true, ...ports } = options;
   const { network, files, clock } = ports;
   const address = addressIn(spec.network, network);
   const assets = spec.boot.assets === undefined ? undefined : rackAssets({ spec, directory, cache });
@@ -88,7 +90,7 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
       emit,
       observe: (fact) => {
         watch.observe(fact);
-        if (fact.kind === 'boot') choose.seen(fact.mac, fact.uuid);
+        if (fact.kind === 'boot' && mayAnswer()) choose.seen(fact.mac, fact.uuid);
       },
       interfaces: [
         { name: spec.network.interface, address, dhcp: dhcp.mode },
@@ -106,7 +108,7 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
         return isNamed({ macs: [mac, ...(known?.macs ?? [])], uuid: uuid ?? known?.uuid });
       },
       isNear: allowedReplyDestinations(spec, network.interfaces()),
-      intentOf: ({ mac, uuid }) => choose.intent(mac, uuid),
+      intentOf: ({ mac, uuid }) => (mayAnswer() ? choose.intent(mac, uuid) : { kind: 'hold', reason: 'no step is network-booting a machine' }),
     });
     return {
       close: async () => {

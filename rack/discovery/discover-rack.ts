@@ -1,3 +1,4 @@
+import { serveNetworkBoot } from '../run/serve-network-boot.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { Millis } from '../../core/values/millis.ts';
@@ -18,12 +19,14 @@ export async function discoverRack(
   concerns: (machine: string) => boolean = () => true,
 ): Promise<{ readonly rack: Rack } | { readonly early: RunOutcome }> {
   const { options, memory, watch } = open;
+  const isToInstall = (name: string) => concerns(name) && !memory.installOf(name).isConfirmed;
+  const toInstall = options.rackFile.spec.machines.filter(({ name }) => isToInstall(name));
   const serveIfMissing = async () => {
-    if (!areAllReachable(options.rackFile.spec, watch.rack(), concerns)) await open.bootServer.start();
+    if (!areAllReachable(options.rackFile.spec, watch.rack(), isToInstall)) await serveNetworkBoot(open);
   };
   await serveIfMissing();
   // A machine in maintenance mode needs a network boot again if it is power-cycled before its install.
-  if (!options.readOnly) await open.bootServer.tryStart();
+  if (!options.readOnly && toInstall.length > 0) await open.bootServer.tryStart();
   const asleep = await powerOnMachines(open, concerns);
   if (asleep !== undefined) return { early: asleep };
   const isInProgress = (name: string) => memory.installOf(name).isUncertain;

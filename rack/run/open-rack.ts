@@ -223,7 +223,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   });
   const powerOf = rackPower({ ...options, spec }, ports);
   const consoles = rackConsoles(clock);
-  const bootServer = bootServerSwitch(() => {
+  const bootServer = bootServerSwitch((mayAnswer) => {
     const cache = new AssetCache(options.cacheDirectory, ports);
     const { discoverFor, allowInterfaces } = options;
     return serveRack({
@@ -236,6 +236,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
       emit,
       discoverFor,
       allowInterfaces,
+      mayAnswer,
       ...ports,
     });
   });

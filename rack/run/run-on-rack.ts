@@ -15,15 +15,18 @@ export interface RackJob {
   readonly steps: (rack: OpenRack) => Promise<Plan>;
   /** Selects the settings that must be unchanged since the first install. By default none. */
   readonly isFixed?: (path: string) => boolean;
-  /** The boot server runs only once the job starts it (`OpenRack.bootServer`). By default it runs during all of `work`. */
-  readonly bootsOnDemand?: true;
+  /**
+   * Overrides when the boot server runs. By default the job starts it (`OpenRack.bootServer`) before it network-boots a
+   * machine, unless installed machines depend on it for their reboots.
+   */
+  readonly servesBoots?: 'always' | 'never';
   /** The job issues no certificate and installs nothing, so an os:admin talosconfig can replace the cluster secrets. */
   readonly acceptsTalosconfig?: true;
   readonly work: (rack: OpenRack) => Promise<RunOutcome>;
 }
 
 /**
- * Runs a command on a rack: adds class-selected machines, opens the rack, journals the start, serves boots, runs the
+ * Runs a command on a rack: adds class-selected machines, opens the rack, journals the start, runs the
  * job and closes everything. `jobOf` receives the options with the completed rack file. `chooseWithin` is how long to
  * wait for machines that classes select; if absent, only earlier selections are used. Never throws: the outcome is
  * reported by the `run.finished` event and the exit code.
@@ -49,7 +52,7 @@ export async function runOnRack<Options extends RackOptions>(
 }
 
 async function workOn(options: RackOptions, ports: RackPorts, job: RackJob): Promise<RunOutcome> {
-  const { steps, work, isFixed, bootsOnDemand } = job;
+  const { steps, work, isFixed, servesBoots } = job;
   const rack = await openRack(job.acceptsTalosconfig ? options : { ...options, talosconfig: undefined }, ports);
   if (rack.secrets.login() !== undefined) {
     const need = { rack: options.rackFile.spec.name, purpose: 'This operation', roles: rolesFor.admin };
@@ -60,10 +63,10 @@ async function workOn(options: RackOptions, ports: RackPorts, job: RackJob): Pro
   }
   await detectCluster(rack);
   await startRun(rack, await steps(rack), isFixed);
-  const boots = bootsOnDemand !== true || options.discoverFor !== undefined;
+  const boots = servesBoots === 'always' || options.discoverFor !== undefined;
   const leave = await rack.serve({ boots });
   try {
-    if (!boots) await serveInstalledMachines(rack);
+    if (!boots && servesBoots !== 'never') await serveInstalledMachines(rack);
     const outcome = await work(rack);
     await rack.journal.append({ type: 'run.ended', outcome: outcome.kind });
     return outcome;

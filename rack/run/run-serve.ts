@@ -8,6 +8,7 @@ import { runOnRack } from './run-on-rack.ts';
  */
 export const runServe = (options: RackOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack(options, ports, ({ pause }) => ({
+    servesBoots: 'always',
     steps: async () => [],
     work: async () => {
       if (!pause.aborted) await new Promise((resolve) => pause.addEventListener('abort', resolve, { once: true }));

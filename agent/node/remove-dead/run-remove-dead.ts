@@ -42,6 +42,7 @@ export async function proposeRemoveDead(
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const { emit, stop, rackFile, gateOverrides } = rack.options;
   const { name } = entry;
+  if (!rack.options.readOnly) await rack.bootServer.listen();
   const isKubeReachable = await isKubernetesReachable(rack);
   const fence = await findFence(rack, entry);
   const planNow = () => removeDeadPlan(removeDeadDeps(rack, entry, { isKubeReachable, fence }));

@@ -1,3 +1,4 @@
+import { serveNetworkBoot } from '../../../rack/run/serve-network-boot.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { isImmutableSetting } from '../../../rack/memory/check-settings.ts';
@@ -21,6 +22,10 @@ const replace = (options: ReplaceOptions): RackJob => {
   return {
     isFixed: isImmutableSetting,
     steps: async (rack) => nodeAddSteps(rack),
-    work: (rack) => replaceMachine(rack, entry, options),
+    async work(rack) {
+      // Fail before the old machine is removed if its replacement could not be booted.
+      if (!options.readOnly) await serveNetworkBoot(rack);
+      return replaceMachine(rack, entry, options);
+    },
   };
 };

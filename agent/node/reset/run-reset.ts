@@ -1,3 +1,4 @@
+import { serveBeforeWipe, serveIfAbsent } from '../../../rack/run/serve-network-boot.ts';
 import { defineFault, type ExitCode, faultFrom } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
@@ -75,6 +76,7 @@ export async function proposeReset(
   const { memory, journal, watch } = rack;
   const { rackFile, machine: name, approval, offlineBecause, stop } = options;
   const entry = entryOf(options);
+  await serveIfAbsent(rack, entry);
   const isInProgress = (machine: string) => machine === name;
   const discovery = discoveryPlan({ ...rackFile, ...watch, isInProgress, timeout: options.discoveryTimeout });
   const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
@@ -114,6 +116,7 @@ export async function proposeReset(
       const onFailure = isSole && !isUnfinished ? undefined : ignoreEnvironmentFault;
       for (const step of plan.filter((one) => one.id === id || one.id === leaveEtcdStepId(name)))
         await step.check(step.id === id ? past : journal.pastOf(step.id), stop).catch(onFailure);
+      if (isRunning) await serveBeforeWipe(rack);
       if (isKubeReachable && isRunning) await warnOfEvictions(rack, [entry]).catch(ignoreEnvironmentFault);
       return undefined;
     },
@@ -137,6 +140,7 @@ export async function previewReset(
   entry: MachineSpec,
   talos: TalosObservation,
 ): Promise<readonly WipedDisk[]> {
+  await serveBeforeWipe(rack);
   const { etcd } = resetDeps(rack, entry, { isKubeReachable: true, isRunning: true, approved: undefined });
   await etcdRemovalGate({ ...etcd, entry })
     .check(undefined, rack.options.stop)

@@ -1,3 +1,4 @@
+import { serveBeforeWipe, serveIfAbsent } from '../../../rack/run/serve-network-boot.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
@@ -36,6 +37,7 @@ export async function proposeWipe(
   const { memory, watch } = rack;
   const { rackFile, machine: name, approval, stop } = options;
   const entry = ensureMachine(rackFile.spec, name);
+  await serveIfAbsent(rack, entry);
   const isInProgress = () => true;
   const discovery = discoveryPlan({ ...rackFile, ...watch, isInProgress, timeout: options.discoveryTimeout });
   const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
@@ -51,6 +53,7 @@ export async function proposeWipe(
   const losing = old === undefined || memory.unfinishedDisk(name) === old.id ? [] : [name];
   return {
     view,
+    ensureReady: () => serveBeforeWipe(rack),
     assumed: 'a dry run',
     plan: () => plan,
     ask: async () =>

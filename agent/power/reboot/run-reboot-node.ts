@@ -35,7 +35,6 @@ function rebootNode(options: RebootOptions): RackJob {
   const planOf = (rack: OpenRack): Plan =>
     rebootPlan(rack, entry, { moreGates: apiAvailabilityGates(entry, { spec, cluster: rack.cluster }) }, options);
   return operate({
-    bootsOnDemand: true,
     acceptsTalosconfig: true,
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: spec.name });

@@ -84,8 +84,6 @@ async function install(rack: OpenRack, entry: MachineSpec, given: AddPolicy): Pr
   const policy = withoutClusterConfirmation(given, options.rackFile.spec.name);
   const seen = await machineFinder({ ...options.rackFile, ...watch })(entry, options.stop).catch(() => undefined);
   if (seen?.stage === 'maintenance' && (seen.systemDisk !== undefined || seen.holdsMeta)) {
-    // A wiped machine can only boot from the network.
-    if (!options.readOnly) await rack.bootServer.start();
     const wipe = await proposeWipe(rack, { ...options, ...policy, machine: entry.name });
     const outcome = 'early' in wipe ? wipe.early : await runProposal(rack, wipe);
     if (outcome.kind !== 'done') return outcome;

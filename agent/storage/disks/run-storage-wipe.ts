@@ -30,6 +30,7 @@ export const runStorageWipe = (options: StorageWipeOptions, ports: RackPorts): P
 
 export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOptions): RackJob =>
   operate({
+    servesBoots: 'never',
     async steps({ memory, options }) {
       if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
       return [];

@@ -42,6 +42,7 @@ export const createInitialPools = (options: RackOptions & Pick<StorageApplyOptio
 
 export const storageApply = ({ only, approval, answerTimeout, skipsPoolUpdates }: StorageApplyOptions): RackJob =>
   operate({
+    servesBoots: 'never',
     async steps({ memory, options }) {
       if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
       return [];

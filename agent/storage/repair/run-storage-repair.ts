@@ -27,6 +27,7 @@ export const runStorageRepair = (options: RackOptions & StorageRepair, ports: Ra
   runOnRack(options, ports, storageRepair);
 
 export const storageRepair = ({ approval, discard, giveUp }: StorageRepair): RackJob => ({
+  servesBoots: 'never',
   async steps({ memory, options }) {
     if (!memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });
     return [];

@@ -53,7 +53,6 @@ export const rollback = (options: RollbackOptions): RackJob => {
   const entry = ensureMachine(options.rackFile.spec, options.machine);
   const { name } = entry;
   return {
-    bootsOnDemand: true,
     acceptsTalosconfig: true,
     async steps(rack) {
       if (!rack.memory.hasCluster()) throw noCluster({ rack: options.rackFile.spec.name });

@@ -13,6 +13,7 @@ export const addAgentCommand: AddCommand = (program, cli) => {
     )
     .argument('[rack-file]', 'path to the rack file', defaultRackFile);
   withBootServerOptions(command)
+    .option('--interface <name>', 'provisioning network interface (default: from the rack file)')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .option('--state <directory>', 'state directory (journal and encrypted secrets)')
     .action(async (path: string, flags: RackFlags) => {

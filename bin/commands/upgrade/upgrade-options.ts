@@ -63,6 +63,7 @@ export const upgradeOptions = (): readonly Option[] => [
   new Option('--wait <minutes>', 'how long to wait for machines to report their version (default: 5)').argParser(
     parseMinutes,
   ),
+  new Option('--interface <name>', 'provisioning network interface (default: from the rack file)'),
   new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'),
   new Option('--no-tui', 'print plain lines instead of the TUI'),
   new Option('--state <directory>', 'state directory (journal and encrypted secrets)'),
