@@ -57,6 +57,7 @@ function applyJob(options: ApplyOptions): RackJob {
   };
   return operate({
     isFixed: () => true,
+    readsVolumes: true,
     async steps(open) {
       if (spec.name !== file.plan.rack) throw planOfOtherRack({ path, rack: file.plan.rack, other: spec.name });
       const rack = { kind: file.kind, path: resolve(options.directory, basename(rackFile.file)), spec };

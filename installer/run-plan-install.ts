@@ -34,6 +34,7 @@ const noApproval: Approval = { yes: false, confirm: [], ask: async () => 'no' };
 
 const planJob = (options: PlanInstallOptions): RackJob => ({
   isFixed: () => true,
+  readsVolumes: true,
   async steps(open) {
     parseOverrides(options);
     return unpreparedPlan(open);

@@ -37,6 +37,7 @@ export const runUp = (
 const install = (options: UpOptions): RackJob =>
   operate({
     isFixed: () => true,
+    readsVolumes: true,
     async steps(open) {
       parseOverrides(options);
       return unpreparedPlan(open);

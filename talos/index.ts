@@ -18,6 +18,7 @@ export { LineSplitter } from './client/line-splitter.ts';
 export { type KmsAnswer, probeKms } from './client/probe-kms.ts';
 export type { CosiResource, ResourceKind } from './client/resources/cosi-resource.ts';
 export { resourceKinds } from './client/resources/resource-kinds.ts';
+export { listPresent } from './client/resources/typed-resources.ts';
 export {
   type ApplyMode,
   type ApplyResult,

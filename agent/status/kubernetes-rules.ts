@@ -11,6 +11,7 @@ export const kubernetesRules: readonly StatusRule[] = [
     find({ kubernetes, machines }, commands) {
       if (!isNoResponse(kubernetes)) return [];
       if (isTimeout(kubernetes)) {
+        if (kubernetes.isExplained) return [{ severity: 'warning', isUnknown: true, says: `${kubernetes.silence}.` }];
         const message = `The Kubernetes API ${kubernetes.silence}: the state of nodes, Flux and storage is unknown.`;
         return [{ severity: 'warning', isUnknown: true, says: message, next: retryWithLongerTimeout(commands) }];
       }

@@ -63,6 +63,10 @@ const certificateFaultCodes = new Set([
 function noResponseFrom(thrown: unknown): NoResponse {
   const fault = faultFrom(thrown);
   if (fault.kind === 'bug') throw fault;
+  if (fault.code === 'rack/no-kubernetes-credentials')
+    return { failure: 'timeout', silence: fault.message, isExplained: true };
+  if (fault.code === 'talos/proxy-failed')
+    return { failure: 'timeout', silence: 'no control plane responds to proxy the request' };
   if (fault.isTimeout) return { failure: 'timeout', silence: 'timed out' };
   if (fault.code === 'talos/unreachable') return { failure: 'refusal', silence: 'connection failed' };
   return {

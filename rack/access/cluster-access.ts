@@ -28,7 +28,7 @@ export const noCluster = defineFault<{ rack: string }>('installer/no-cluster', {
   title: ({ rack }) => `Cluster ${rack} is not in the journal and was not found on the machines`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'If it exists, import its secrets (rackwright secrets import) and check that a node is reachable; if classes select its machines, restore the state directory. Otherwise run rackwright up to install it.',
+    'If it exists, import its secrets (rackwright secrets import) and check that a node is reachable. Otherwise run rackwright up to install it.',
 });
 
 const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {
@@ -37,6 +37,15 @@ const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {
   state: () => 'No request was sent to Kubernetes.',
   remedy: () =>
     'Run the same command again: the file is written once etcd is bootstrapped. If it was lost, generate a new one with rackwright kubeconfig.',
+});
+
+const noKubernetesCredentials = defineFault<{ path: string }>('rack/no-kubernetes-credentials', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ path }) =>
+    `Kubernetes cannot be queried: ${path} does not exist, and only os:admin can get a kubeconfig from Talos`,
+  state: () => 'No request was sent to Kubernetes.',
+  remedy: ({ path }) => `Save a kubeconfig of the cluster as ${path}, or use a talosconfig with the role os:admin.`,
 });
 
 export const noKeys = defineFault<{ path: string }>('installer/no-keys', {
@@ -74,7 +83,8 @@ export function clusterAccess({
   const kubeClients = new KubeClients();
   const withKube = async <T>(at: string | undefined, use: (kube: KubeClient) => Promise<T>): Promise<T> => {
     const text = (await files.readText(accessFiles.kubeconfig)) ?? (await fallback?.());
-    if (text === undefined) throw noKubeconfig({ path: accessFiles.kubeconfig });
+    if (text === undefined)
+      throw (secrets.login() === undefined ? noKubeconfig : noKubernetesCredentials)({ path: accessFiles.kubeconfig });
     return use(kubeClients.get(text, at));
   };
   return {

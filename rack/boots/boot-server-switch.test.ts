@@ -21,3 +21,13 @@ it('reports a failure to tryStart, and throws it once the server is required', a
   await expect(server.start()).rejects.toBe(fault);
   await expect(server.stop()).resolves.toBeUndefined();
 });
+
+it('answers no request while it only listens', async () => {
+  const serve = vi.fn<Parameters<typeof bootServerSwitch>[0]>(async () => ({ close: async () => undefined }));
+  const server = bootServerSwitch(serve);
+  const mayAnswer = () => serve.mock.calls.map(([may]) => may());
+  await server.listen();
+  expect(mayAnswer()).toEqual([false]);
+  await server.start();
+  expect(mayAnswer()).toEqual([true]);
+});

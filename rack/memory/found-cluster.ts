@@ -1,4 +1,4 @@
-import type { Journal } from '../../core/journal/journal.ts';
+import type { Journal, JournalEntry } from '../../core/journal/journal.ts';
 import type { Memory } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { encodeMachineSnapshot, installStepId, type MachineSnapshot } from './machine-history.ts';
@@ -28,7 +28,12 @@ export async function recordFoundCluster(
   { network, machines }: Pick<RackSpec, 'network' | 'machines'>,
 ): Promise<void> {
   const addresses = Object.fromEntries(machines.map(({ name, address }) => [`machines.${name}.address`, address]));
-  await recordDone(journal, bootstrapStepId, { found: 'running', ...apiSettings(network), ...addresses });
+  const chosen = Object.fromEntries(
+    machines
+      .filter(({ isChosen }) => isChosen === true)
+      .map(({ name, class: of, mac }) => [`machines.${name}.chosen`, JSON.stringify({ class: of, mac })]),
+  );
+  await recordDone(journal, bootstrapStepId, { found: 'running', ...apiSettings(network), ...addresses, ...chosen });
   await journal.append({ type: 'step.confirmed', step: 'secrets' });
 }
 
@@ -36,3 +41,9 @@ async function recordDone(journal: Pick<Journal, 'append'>, step: string, memory
   await journal.append({ type: 'step.started', step, memory });
   await journal.append({ type: 'step.confirmed', step });
 }
+
+/** What `recordFoundCluster` recorded, under the keys of `settingsOf`. */
+export const foundSettings = (entries: readonly Pick<JournalEntry, 'record'>[]): Memory | undefined =>
+  entries
+    .flatMap(({ record }) => (record.type === 'step.started' && record.step === bootstrapStepId ? [record.memory] : []))
+    .at(-1);

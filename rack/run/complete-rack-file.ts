@@ -7,6 +7,7 @@ import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import { selectorClasses } from '../file/classes/selector-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { selectClassMachines } from '../machines/matching/select-class-machines.ts';
+import { foundSettings } from '../memory/found-cluster.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
 import { restoreClassMachines } from '../memory/restore-class-machines.ts';
 import { openRack, type RackOptions, type RackPorts } from './open-rack.ts';
@@ -43,7 +44,10 @@ export async function completeRackFile(
   if (selectorClasses(rackFile.spec).length === 0) return rackFile;
   const path = `${stateDirectory}/journal.jsonl`;
   const journal = await Journal.open(path, { files, clock, readOnly: true, writer: options.writer });
-  const recalled = restoreClassMachines(rackFile.spec, rackMemory(journal), { withRemoved: timeout === undefined });
+  const recalled = restoreClassMachines(rackFile.spec, rackMemory(journal), {
+    withRemoved: timeout === undefined,
+    found: foundSettings(journal.entries),
+  });
   const isFull = selectorClasses(recalled).every(({ open }) => open <= 0);
   if (isFull || timeout === undefined) return { ...rackFile, spec: recalled };
 

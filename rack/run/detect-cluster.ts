@@ -39,9 +39,10 @@ export async function detectCluster(rack: OpenRack): Promise<void> {
   const { memory, journal, secrets, options } = rack;
   const { spec } = options.rackFile;
   const isKnown = memory.hasCluster();
-  // An install that this journal started is resumed by `up`. Machines that a class selected are known only to the
-  // journal of their install, and working on the others alone would miscount the cluster.
-  if (!isKnown && (memory.lastPlan() !== undefined || selectorClasses(spec).length > 0)) return;
+  // An install that this journal started is resumed by `up`. Without the machines that classes selected, the cluster
+  // would be miscounted.
+  const isIncomplete = selectorClasses(spec).length > 0 && options.wereClassesRead !== true;
+  if (!isKnown && (memory.lastPlan() !== undefined || isIncomplete)) return;
   const open = spec.machines.filter(({ name }) => {
     const { isConfirmed, isUnverified } = memory.installOf(name);
     return !isKnown || (isConfirmed && isUnverified === true);

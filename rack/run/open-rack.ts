@@ -67,6 +67,8 @@ export interface RackPorts extends CachePorts {
 /** The options of every command that works on a rack. */
 export interface RackOptions {
   readonly rackFile: RackFile;
+  /** The machines that classes selected were read from the cluster. */
+  readonly wereClassesRead?: true;
   /**
    * Directory of the rack file. Its paths are relative to this, and the kubeconfig and talosconfig are written here.
    */

@@ -5,6 +5,7 @@ import { requireRole, rolesFor } from '../access/require-role.ts';
 import { servesInstalledMachines } from '../boots/boot-server-switch.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import { detectCluster } from './detect-cluster.ts';
+import { detectVolumes } from './detect-volumes.ts';
 import { type OpenRack, openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 import { describeOutcome, describeStop, type RunOutcome } from './run-outcome.ts';
 import { startRun } from './start-run.ts';
@@ -20,6 +21,8 @@ export interface RackJob {
    * machine, unless installed machines depend on it for their reboots.
    */
   readonly servesBoots?: 'always' | 'never';
+  /** The job depends on whether volumes are known to work. */
+  readonly readsVolumes?: true;
   /** The job issues no certificate and installs nothing, so an os:admin talosconfig can replace the cluster secrets. */
   readonly acceptsTalosconfig?: true;
   readonly work: (rack: OpenRack) => Promise<RunOutcome>;
@@ -62,6 +65,7 @@ async function workOn(options: RackOptions, ports: RackPorts, job: RackJob): Pro
     });
   }
   await detectCluster(rack);
+  if (job.readsVolumes) await detectVolumes(rack);
   await startRun(rack, await steps(rack), isFixed);
   const boots = servesBoots === 'always' || options.discoverFor !== undefined;
   const leave = await rack.serve({ boots });

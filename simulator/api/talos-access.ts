@@ -7,11 +7,15 @@ import { Refusal } from './talos-call.ts';
 const allowedRoles: Readonly<Record<string, readonly string[]>> = {
   ...rules(['os:admin', 'os:operator', 'os:reader'], 'machine.MachineService', [
     ...['Version', 'ServiceList', 'Events', 'Dmesg', 'Logs', 'List', 'ImageList'],
-    ...['EtcdMemberList', 'EtcdStatus', 'EtcdAlarmList'],
     ...['Containers', 'DiskUsage', 'Memory', 'Mounts', 'Netstat', 'Processes', 'Stats'],
   ]),
   ...rules(['os:admin', 'os:operator'], 'machine.MachineService', [
     ...['Reboot', 'Shutdown', 'ServiceRestart', 'ImagePull', 'EtcdAlarmDisarm', 'EtcdDefragment'],
+  ]),
+  ...rules(['os:admin', 'os:operator', 'os:reader', 'os:etcd:backup'], 'machine.MachineService', [
+    'EtcdMemberList',
+    'EtcdStatus',
+    'EtcdAlarmList',
   ]),
   ...rules(['os:admin', 'os:operator', 'os:etcd:backup'], 'machine.MachineService', ['EtcdSnapshot']),
   ...rules(['os:admin', 'os:meta:writer'], 'machine.MachineService', ['MetaWrite', 'MetaDelete']),

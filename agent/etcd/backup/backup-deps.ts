@@ -4,6 +4,7 @@ import { identityMissing } from '../../../rack/memory/secrets/secrets-faults.ts'
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { backUpEtcd, type EtcdBackup } from './back-up-etcd.ts';
 import type { BackupStepOptions } from './backup-step.ts';
+import { createBackupKey } from './create-backup-key.ts';
 import { findNewestBackup } from './list-backups.ts';
 import type { CallMember } from './rank-snapshot-sources.ts';
 
@@ -23,6 +24,8 @@ export function backupDeps(
     clock: ports.clock,
     newest: async () => (await findNewestBackup({ rack: spec.name, folder }, ports))?.takenAt,
     async take(signal) {
+      const created = await createBackupKey(rack.secrets, identityPath, ports.files);
+      if (created !== undefined) options.emit({ type: 'plan.doubted', reason: created });
       const [first, ...others] = await readIdentities(identityPath, ports.files);
       if (first === undefined) throw identityMissing({ path: folder, identityPath });
       await ports.files.makeDirectory(folder, 0o700);

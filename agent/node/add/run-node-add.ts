@@ -8,13 +8,14 @@ import { type InstallProposal, proposeInstall } from '../../../installer/plan/pr
 import { parseOverrides } from '../../../installer/preflight/override.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import { isImmutableSetting } from '../../../rack/memory/check-settings.ts';
+import { wasClusterFound } from '../../../rack/memory/found-cluster.ts';
 import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { operate } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
 import { withPredecessorGates } from '../returned/predecessor-gate.ts';
-import { joiningRack } from './joining-rack.ts';
+import { joiningRack, readApiVersion } from './joining-rack.ts';
 import { etcdReadyPlan, nodeAddPlan } from './node-add-plan.ts';
 
 /** The operator's flags for adding machines. */
@@ -55,7 +56,7 @@ export async function proposeNodeAdd(
   policy: AddPolicy,
   only?: string,
 ): Promise<InstallProposal | { readonly early: RunOutcome }> {
-  const rack = joiningRack(open);
+  const rack = joiningRack(open, wasClusterFound(open.journal) ? await readApiVersion(open) : undefined);
   const added = notInstalled(rack).filter(({ name }) => name === (only ?? name));
   // Do not wait for a control plane that is not being added to become a member.
   const excluded = new Set(

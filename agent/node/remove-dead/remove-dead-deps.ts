@@ -49,7 +49,10 @@ export function removeDeadDeps(
         const macs = [...new Set([...own, ...machines().flatMap((one) => one.macs)])].filter((mac) => mac !== '');
         // Without a MAC address the machine could not be held if it returns.
         if (macs.length === 0)
-          throw removalBlocked({ name, why: 'none of its MAC addresses is known; set mac in its rack file entry' });
+          throw removalBlocked({
+            name,
+            why: `none of its MAC addresses is known; ${entry.isChosen ? 'add it to the rack file with its class, address and mac' : 'set mac in its rack file entry'}`,
+          });
         await memory.recordRemoval(name, macsToHold(macs, memory.removedMachines()));
       },
     },

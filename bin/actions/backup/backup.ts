@@ -1,13 +1,16 @@
+import { createBackupKey } from '../../../agent/etcd/backup/create-backup-key.ts';
 import { backUpEtcd, backupDirectoryIn, type EtcdBackup, rackBucket, uploadAndPrune } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
-import { accessFilesOf, clusterAccess, identityMissing, noSecrets, readIdentities } from '../../../rack/index.ts';
+import { requireRole, rolesFor } from '../../../rack/access/require-role.ts';
+import { accessFilesOf, clusterAccess, identityMissing, readIdentities } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { memberNames } from '../../session/printing/member-names.ts';
 import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
-import { type LoadedRack, loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
+import { type LoadedRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface BackupFlags {
@@ -20,10 +23,12 @@ export interface BackupFlags {
 /** Takes an etcd backup. Prints its path to stdout and a summary of its contents to stderr. */
 export const backUp = (rackPath: string, flags: BackupFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const place = await loadRack(rackPath, flags, world);
+    const place = await loadCluster(rackPath, flags, world);
     const { spec } = place.rackFile;
     const secrets = secretsAt(place, world);
-    if ((await secrets.keys()) === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
+    await requireRole(secrets, { rack: spec.name, purpose: 'An etcd backup', roles: rolesFor.backup });
+    const created = await createBackupKey(secrets, place.identityPath, world.files);
+    if (created !== undefined) printNotice(world, created);
     const identities = await identitiesOf(place, world);
     const folder = backupFolderOf(place, flags.to, world);
     await world.files.makeDirectory(folder, 0o700);

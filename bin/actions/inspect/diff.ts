@@ -7,7 +7,7 @@ import { printLines } from '../../session/printing/print-lines.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { showProgress } from '../../session/printing/show-progress.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import type { World } from '../../session/world.ts';
 
 export interface DiffFlags {
@@ -20,7 +20,7 @@ type Row = { readonly machine: string } & Partial<Difference> & Pick<MachineDiff
 
 export const diff = (rackPath: string, flags: DiffFlags, world: World): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const place = await loadRack(rackPath, flags, world);
+    const place = await loadCluster(rackPath, flags, world);
     const { spec } = place.rackFile;
     const { stateDirectory } = place;
     const items = await showProgress(world, 'Comparing machines', (onProgress) =>

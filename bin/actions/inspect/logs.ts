@@ -1,10 +1,11 @@
 import type { ExitCode } from '../../../core/fault.ts';
+import { requireRole, rolesFor } from '../../../rack/access/require-role.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
 import { LineSplitter } from '../../../talos/index.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import type { World } from '../../session/world.ts';
 
 export interface LogsFlags {
@@ -47,10 +48,12 @@ export async function readLog(
   world: World,
 ): Promise<void> {
   const { service, follow, tail, onLine, signal } = options;
-  const place = await loadRack(path, options, world);
+  const place = await loadCluster(path, options, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
-  const { talos } = clusterAccess({ spec, secrets: secretsAt(place, world), accessFiles, files: world.files });
+  const secrets = secretsAt(place, world);
+  await requireRole(secrets, { rack: spec.name, purpose: 'Reading logs', roles: rolesFor.read });
+  const { talos } = clusterAccess({ spec, secrets, accessFiles, files: world.files });
   await talos(ensureMachine(spec, machine), async (client) => {
     const pieces =
       service === undefined

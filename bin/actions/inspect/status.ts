@@ -12,7 +12,7 @@ import { quoteArgument } from '../../session/printing/quote-argument.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { showProgress } from '../../session/printing/show-progress.ts';
 import { watchList } from '../../session/printing/watch-list.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import { activeRunPid } from '../../session/rack/lock-rack.ts';
 import type { World } from '../../session/world.ts';
 
@@ -41,7 +41,7 @@ export const status = (rackPath: string, flags: StatusFlags, world: World): Prom
 
 /** Builds the input of `checkStatus`, including the paths as typed for use in suggested commands. */
 export async function statusJob(rackPath: string, flags: Pick<StatusFlags, 'state'>, world: World) {
-  const place = await loadRack(rackPath, flags, world);
+  const place = await loadCluster(rackPath, flags, world);
   const { spec } = place.rackFile;
   const typed = accessFilesOf(spec, dirname(rackPath));
   return {

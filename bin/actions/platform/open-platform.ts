@@ -3,12 +3,13 @@ import { temporaryKubeconfig } from '../../../rack/access/temporary-kubeconfig.t
 import { accessFilesOf, clusterAccess } from '../../../rack/index.ts';
 import { noPlatform } from '../../session/no-platform.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
+import type { TalosconfigFlags } from '../../session/talosconfig-options.ts';
 import type { World } from '../../session/world.ts';
 
 /** Loads a rack file and a Kubernetes client for its cluster. Throws `bin/no-platform` if no platform is configured. */
-export async function openPlatform(path: string, world: World) {
-  const place = await loadRack(path, {}, world);
+export async function openPlatform(path: string, flags: TalosconfigFlags, world: World) {
+  const place = await loadCluster(path, flags, world);
   const { spec } = place.rackFile;
   if (!isCozystack(spec) && platformLayers(spec).length === 0) throw noPlatform({ path });
   const accessFiles = accessFilesOf(spec, place.directory);

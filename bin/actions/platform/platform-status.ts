@@ -4,18 +4,23 @@ import type { ListOutput } from '../../session/parse-options.ts';
 import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { watchList } from '../../session/printing/watch-list.ts';
+import type { TalosconfigFlags } from '../../session/talosconfig-options.ts';
 import type { World } from '../../session/world.ts';
 import { openPlatform } from './open-platform.ts';
 
-export interface PlatformStatusFlags {
+export interface PlatformStatusFlags extends TalosconfigFlags {
   readonly output: ListOutput;
   readonly watch: boolean;
 }
 
-export const platformStatus = (path: string, { output, watch }: PlatformStatusFlags, world: World): Promise<ExitCode> =>
+export const platformStatus = (
+  path: string,
+  { output, watch, ...flags }: PlatformStatusFlags,
+  world: World,
+): Promise<ExitCode> =>
   reportFaults(world, async () => {
     let listing: Listing<LayerState> | undefined;
-    const poll = async () => (listing = await listPlatform(path, world));
+    const poll = async () => (listing = await listPlatform(path, world, flags));
     if (watch) await watchList(world, async () => renderListingParts(await poll(), output, world));
     else await printListing(await poll(), output, world);
     return listing?.items.every(isReady) === true ? 0 : 2;
@@ -24,8 +29,12 @@ export const platformStatus = (path: string, { output, watch }: PlatformStatusFl
 export const isReady = ({ state }: LayerState): boolean => state === 'ready';
 
 /** Lists the state of each platform layer. Throws `bin/no-platform` if no platform is configured. */
-export async function listPlatform(path: string, world: World): Promise<Listing<LayerState>> {
-  const { spec, kube } = await openPlatform(path, world);
+export async function listPlatform(
+  path: string,
+  world: World,
+  flags: TalosconfigFlags = {},
+): Promise<Listing<LayerState>> {
+  const { spec, kube } = await openPlatform(path, flags, world);
   const items = await kube((client) => readPlatform(spec, client));
   return listingOf(items, world.clock.now());
 }

@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { ensureMachine, rackPower, requirePowerControl } from '../../../rack/index.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import type { World } from '../../session/world.ts';
 
 export interface IdentifyFlags {
@@ -16,7 +16,7 @@ export const powerIdentify = (
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const place = await loadRack(rackPath, flags, world);
+    const place = await loadCluster(rackPath, flags, world);
     const { spec } = place.rackFile;
     const powerOf = rackPower({ ...place, spec }, world);
     for (const entry of names.map((name) => ensureMachine(spec, name))) {

@@ -3,7 +3,7 @@ import { ensureMachine, rackPower } from '../../../rack/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import type { World } from '../../session/world.ts';
 
 export interface PowerStatusFlags {
@@ -19,7 +19,7 @@ export const powerStatus = (
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const place = await loadRack(rackPath, flags, world);
+    const place = await loadCluster(rackPath, flags, world);
     const { spec } = place.rackFile;
     const powerOf = rackPower({ ...place, spec }, world);
     const entries = names.length === 0 ? spec.machines : names.map((name) => ensureMachine(spec, name));

@@ -6,21 +6,22 @@ import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
+import type { TalosconfigFlags } from '../../session/talosconfig-options.ts';
 import type { World } from '../../session/world.ts';
 
-export interface StorageDisksFlags {
+export interface StorageDisksFlags extends TalosconfigFlags {
   readonly output: ListOutput;
   readonly machine?: readonly string[];
 }
 
 export const storageDisks = (
   path: string,
-  { output, machine: names = [] }: StorageDisksFlags,
+  { output, machine: names = [], ...flags }: StorageDisksFlags,
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    const place = await loadRack(path, {}, world);
+    const place = await loadCluster(path, flags, world);
     const { spec } = place.rackFile;
     const accessFiles = accessFilesOf(spec, place.directory);
     const secrets = secretsAt(place, world);

@@ -8,7 +8,7 @@ import type { ListOutput } from '../../session/parse-options.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import type { World } from '../../session/world.ts';
 
 export interface StorageFlags {
@@ -42,7 +42,7 @@ export async function listStorage(
   flags: Pick<StorageFlags, 'state'> = {},
   second?: SecondSample,
 ): Promise<Listing<StorageLine>> {
-  const place = await loadRack(path, flags, world);
+  const place = await loadCluster(path, flags, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   const secrets = secretsAt(place, world);

@@ -8,7 +8,7 @@ import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { showProgress } from '../../session/printing/show-progress.ts';
-import { loadRack } from '../../session/rack/load-rack.ts';
+import { loadCluster } from '../../session/rack/load-cluster.ts';
 import type { World } from '../../session/world.ts';
 
 export interface CheckFlags {
@@ -25,7 +25,7 @@ export const checkUpgradeNow = (rackPath: string, flags: CheckFlags, world: Worl
 
 /** Evaluates every upgrade gate now. Read-only; takes up to a minute. */
 export async function evaluateUpgradeGates(rackPath: string, flags: Pick<CheckFlags, 'state'>, world: World) {
-  const place = await loadRack(rackPath, flags, world);
+  const place = await loadCluster(rackPath, flags, world);
   const { spec } = place.rackFile;
   const accessFiles = accessFilesOf(spec, place.directory);
   return checkUpgrade({ ...place, spec, accessFiles, secrets: secretsAt(place, world) }, world);

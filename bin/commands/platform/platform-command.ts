@@ -38,9 +38,9 @@ export const addPlatformCommand: AddCommand = (program, { world, end }) => {
     )
     .argument('[rack-file]', 'path to the rack file', defaultRackFile)
     .addOption(listOutput())
-    .action(async (path: string, { output }: { output: ListOutput }) => {
+    .action(async (path: string, flags: { output: ListOutput }) => {
       const { platformDiff } = await import('../../actions/platform/platform-diff.ts');
-      end(await platformDiff(path, output, world));
+      end(await platformDiff(path, flags, world));
     });
   platform
     .command('status')

@@ -15,6 +15,7 @@ import { withoutVip } from '../../../rack/machines/without-vip.ts';
 import { handleInterrupts } from '../handle-interrupts.ts';
 import { racklessStateName, stateDirectoryOf } from '../paths/state-paths.ts';
 import type { World } from '../world.ts';
+import { loadCluster } from './load-cluster.ts';
 import { loadRack } from './load-rack.ts';
 import type { CollectFlags } from './rack-flags.ts';
 
@@ -30,7 +31,7 @@ export async function collectMachines(
   onProgress?: OnProgress,
 ): Promise<MachineListReport> {
   const { clock, files, env } = world;
-  const place = path === undefined ? undefined : await loadRack(path, flags, world);
+  const place = path === undefined ? undefined : await (flags.cached ? loadRack : loadCluster)(path, flags, world);
   const addresses = withoutVip(
     addressesToScan({ ranges: flags.scan ?? [], confirmed: flags.confirmScan ?? [] }),
     place?.rackFile.spec,

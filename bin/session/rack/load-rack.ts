@@ -21,6 +21,8 @@ import type { World } from '../world.ts';
 /** A loaded rack file and the paths and credentials that belong to it. */
 export interface LoadedRack {
   readonly rackFile: RackFile;
+  /** The machines that classes selected were read from the cluster. */
+  readonly wereClassesRead?: true;
   /** Folder of the rack file. */
   readonly directory: string;
   readonly stateDirectory: string;

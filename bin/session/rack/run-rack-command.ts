@@ -11,7 +11,8 @@ import { renderCause } from '../printing/render-cause.ts';
 import { type EventLog, recordEvents } from '../record-events.ts';
 import { serveMetrics } from '../serve-metrics.ts';
 import type { World } from '../world.ts';
-import { type LoadedRack, loadRack } from './load-rack.ts';
+import { loadCluster } from './load-cluster.ts';
+import { type LoadedRack } from './load-rack.ts';
 import { lockAsAgent, lockRack } from './lock-rack.ts';
 import type { FingerprintFlags, SearchFlags, ServeFlags } from './rack-flags.ts';
 
@@ -83,7 +84,7 @@ export async function runRackCommand(
   let path: string | LoadedRack = typeof given === 'string' ? given : '';
   try {
     if (typeof given !== 'string') path = await given();
-    const place = typeof path === 'string' ? await loadRack(path, flags, world) : path;
+    const place = typeof path === 'string' ? await loadCluster(path, flags, world) : path;
     const { stateDirectory, identityPath } = place;
     const { spec } = place.rackFile;
     checkNames(flags, spec, world);

@@ -94,11 +94,7 @@ function entriesOf(
   spec: RackSpec,
 ): MachineSpec[] | undefined {
   const names = new Set(machines.map((machine) => machine.name));
-  const taken = new Set([
-    spec.network.vip,
-    ...subnetsOf(spec).map(({ gateway }) => gateway),
-    ...machines.map(({ address }) => address),
-  ]);
+  const taken = takenAddresses(spec, machines);
   const entries: MachineSpec[] = [];
   const identified = matching
     .map(({ talos, macs, address }) => ({
@@ -117,11 +113,18 @@ function entriesOf(
   return entries;
 }
 
-function firstName(name: string, names: ReadonlySet<string>): string {
+export const takenAddresses = (spec: RackSpec, machines: readonly MachineSpec[]): Set<string | undefined> =>
+  new Set([
+    spec.network.vip,
+    ...subnetsOf(spec).map(({ gateway }) => gateway),
+    ...machines.map(({ address }) => address),
+  ]);
+
+export function firstName(name: string, names: ReadonlySet<string>): string {
   for (let number = 1; ; number += 1) if (!names.has(`${name}-${number}`)) return `${name}-${number}`;
 }
 
-function firstFree(addresses: string, taken: ReadonlySet<string | undefined>): string | undefined {
+export function firstFree(addresses: string, taken: ReadonlySet<string | undefined>): string | undefined {
   const range = parseAddressRange(addresses);
   const used = new Set([...taken].flatMap((address) => (address === undefined ? [] : [parseIpv4(address)])));
   for (let value = range?.first ?? 1; value <= (range?.last ?? 0); value += 1) {

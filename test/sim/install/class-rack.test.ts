@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { minutes } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
+import { keepOnlyKeys } from '../harness/keep-only-keys.ts';
 import { type CommandRun, startTestRack } from '../harness/start-test-rack.ts';
 
 const speed = 20;
@@ -33,7 +35,7 @@ const startedInstalls = ({ events }: CommandRun) =>
   );
 
 describe('rackwright up with machines selected by a class', () => {
-  it('installs the same machines after a SIGKILL, even if another one matches by then', async () => {
+  it('installs the same machines after a SIGKILL, even if another one matches by then, and finds them without the journal', async () => {
     const testRack = await startTestRack({
       number,
       speed,
@@ -69,6 +71,25 @@ describe('rackwright up with machines selected by a class', () => {
       ]);
       expect(Object.fromEntries(wipes)).toEqual({ 'cp-1': 1, 'node-1': 1, 'node-2': 1, 'node-3': 0, stranger: 0 });
       expect(bootstraps).toBe(1);
+
+      // On a new computer, the selection is read from the cluster, also for a dead machine.
+      await keepOnlyKeys(testRack);
+      await testRack.rack.machine('node-2').powerOff();
+      await testRack.clock.sleep(minutes(1));
+      const status = await testRack.run(['status'], { isPlain: true });
+      expectExit(status, 2);
+      expect(status.out).toContain('storage-2');
+      const recovered = await testRack.run(['recover', '--yes', '--confirm', 'storage-2']);
+      expectExit(recovered, 0);
+      const machinesOf = ({ events }: CommandRun) =>
+        events.flatMap((event) => (event.type === 'run.started' ? event.machines.map(({ name }) => name) : []));
+      expect(machinesOf(recovered)).toEqual(['cp-1', 'storage-1', 'storage-2']);
+      testRack.rack.machine('node-2').powerOn();
+      await testRack.clock.sleep(minutes(4));
+      expectExit(await testRack.run(['recover', '--yes']), 0);
+      const again = await testRack.up();
+      expectExit(again, 0);
+      expect(startedInstalls(again)).toEqual([]);
     } finally {
       await testRack.close();
     }

@@ -1,22 +1,13 @@
-import { cp, mkdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { minutes } from '../../../core/values/millis.ts';
 import { demoMachines } from '../../../simulator/demo-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
-import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
+import { keepOnlyKeys } from '../harness/keep-only-keys.ts';
+import type { CommandRun } from '../harness/start-test-rack.ts';
 import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
-
-/** Leaves only the rack file and the keys. */
-async function keepOnlyKeys({ folder }: TestRack): Promise<void> {
-  const state = join(folder, '.local/state/rackwright/demo');
-  await cp(join(state, 'secrets.age'), join(folder, 'secrets.age'));
-  for (const path of [state, join(folder, 'demo.kubeconfig'), join(folder, 'demo.talosconfig')])
-    await rm(path, { recursive: true, force: true });
-  await mkdir(state, { mode: 0o700 });
-  await cp(join(folder, 'secrets.age'), join(state, 'secrets.age'));
-}
 
 const casesOf = ({ events }: CommandRun) =>
   events.flatMap((event) => (event.type === 'trouble.found' ? [event.kind] : []));
@@ -34,8 +25,11 @@ it('upgrades and recovers a cluster with only the rack file and the keys', () =>
     // This computer has neither the provisioning interface nor the UKI.
     await rm(join(testRack.folder, 'talos.efi'));
     await testRack.changeFile((text) => text.replace('interface: lo', 'interface: absent0'));
-    expectExit(await testRack.run(['up', '--dry-run']), 1, 'installer/interface-missing');
-    expectExit(await testRack.run(['up', '--dry-run', '--interface', 'lo']), 4, 'pxe/uki-missing');
+    for (const line of ['up', 'reset node-1', 'secrets rotate talos'])
+      expectExit(await testRack.run([...line.split(' '), '--dry-run']), 2);
+    const reset = ['reset', 'node-1', '--yes', '--confirm', 'node-1'];
+    expectExit(await testRack.run(reset), 1, 'installer/interface-missing');
+    expectExit(await testRack.run([...reset, '--interface', 'lo']), 4, 'pxe/uki-missing');
     expectExit(await testRack.run(['upgrade', '--dry-run']), 0);
     const departed = () => testRack.rack.statistics().departures.map(({ hostname }) => hostname);
     const before = departed().length;
