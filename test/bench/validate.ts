@@ -14,7 +14,10 @@ const rackOf = (count: number): string =>
     ...{ talos: { version: 'v1.13.9' }, kubernetes: { version: 'v1.34.1' } },
     network: { interface: 'eth1', subnet: '10.0.0.0/16', vip: '10.0.0.10', gateway: '10.0.0.1' },
     boot: { uki: { amd64: 'uki.efi' } },
-    flux: { manifest: 'flux.yaml' },
+    flux: {
+      manifest: 'flux.yaml',
+      source: { kind: 'GitRepository', url: 'https://git.example.com/rack.git', branch: 'main', path: '.' },
+    },
     cluster: { podSubnet: '10.128.0.0/10', serviceSubnet: '10.96.0.0/12' },
     machines: Array.from({ length: count }, (_, at) => {
       const [high, low] = [1 + Math.floor(at / 200), 1 + (at % 200)];
