@@ -36,6 +36,11 @@ describe('rollback', () => {
       outcome: 'done',
       started: ['cordon/cp-1', 'rollback/cp-1', 'uncordon/cp-1', 'volumes-whole/cp-1'],
     });
+    const planned = lab.events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.steps : []));
+    expect(planned.map(({ id }) => id).filter((id) => /cordon|drain/.test(id))).toEqual([
+      'cordon/cp-1',
+      'uncordon/cp-1',
+    ]);
   });
 
   it('refuses a machine that still runs the installed version, before the cordon', async () => {
