@@ -42,6 +42,9 @@ const runPartsInSequence = (options: Options): RackJob => ({
   },
   async work(rack) {
     const outcomes: RunOutcome[] = [];
+    // The Talos part reads every machine itself, so the background poll would read them twice.
+    if (options.parts.includes('os') && options.only.length === 0)
+      rack.watch.leaveToSteps(options.rackFile.spec.machines.map(({ address }) => address));
     const order = await orderParts(options.parts, rack);
     for (const [at, part] of order.entries()) {
       const outcome = await jobs[part]({ ...options, before: order.slice(0, at) }).work(rack);

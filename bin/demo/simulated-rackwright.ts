@@ -1,5 +1,4 @@
 import { appendFile } from 'node:fs/promises';
-import tls from 'node:tls';
 import { parseArgs } from 'node:util';
 import { millis } from '../../core/values/millis.ts';
 import { deferTimeouts } from '../../simulator/time/defer-timeouts.ts';
@@ -33,9 +32,6 @@ const { values, positionals } = parseArgs({
 let records = 0;
 const leaps = values.leap.map((leap) => leap.split(':').map(Number));
 const clock = await followTime();
-// An install makes hundreds of handshakes, and the default ML-KEM hybrid doubles their cost. Benchmarks run on the
-// system clock and keep the default.
-if (clock !== systemClock) tls.DEFAULT_ECDH_CURVE = 'X25519';
 // A request times out only once its span has passed on the shared clock too, which waits for a busy host.
 if (clock !== systemClock)
   deferTimeouts((span) => {

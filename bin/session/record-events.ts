@@ -1,5 +1,6 @@
 import type { Event, StampedEvent } from '../../core/event.ts';
-import type { Files } from '../../core/ports.ts';
+import type { Clock, Files } from '../../core/ports.ts';
+import { type Millis, millis } from '../../core/values/millis.ts';
 
 /** Returns the path of a rack's event log: one line of JSON per event, for all runs. */
 export const eventLogPath = (stateDirectory: string): string => `${stateDirectory}/events.jsonl`;
@@ -17,6 +18,9 @@ export interface EventLog {
  */
 const defaultMaxBytes = 16 * 1024 * 1024;
 
+/** With a clock, the pause after a write. Each write is flushed to disk, and a large rack emits hundreds of events a second. */
+const writeInterval: Millis = millis(200);
+
 /**
  * Records a run's events, so that they outlive the TUI and can be watched from another terminal. A write error silently
  * disables the log: it is only for display, and required state is in the journal.
@@ -24,12 +28,13 @@ const defaultMaxBytes = 16 * 1024 * 1024;
 export async function recordEvents(
   stateDirectory: string,
   files: Pick<Files, 'open' | 'appendDurably' | 'writeAtomically'>,
-  maxBytes = defaultMaxBytes,
+  { clock, maxBytes = defaultMaxBytes }: { readonly clock?: Pick<Clock, 'sleep'>; readonly maxBytes?: number } = {},
 ): Promise<EventLog> {
   const path = eventLogPath(stateDirectory);
   let waiting: string[] = [];
   let writing: Promise<void> | undefined;
   let isDisabled = false;
+  const closing = new AbortController();
   let sizeBytes = 0;
   /** What survives compaction: this run's latest event per type and subject, plus the most recent network events. */
   const outline = new Map<string, string>();
@@ -58,6 +63,7 @@ export async function recordEvents(
       await (isFull ? files.writeAtomically(path, text, 0o600) : files.appendDurably(path, text)).catch(() => {
         isDisabled = true;
       });
+      await clock?.sleep(writeInterval, closing.signal);
     }
     writing = undefined;
   };
@@ -76,6 +82,7 @@ export async function recordEvents(
       writing ??= write();
     },
     async close() {
+      closing.abort();
       await writing;
       waiting = [];
     },

@@ -12,6 +12,7 @@ export function talosOf({ talos }: Talos, { talos: own }: Pick<MachineSpec, 'tal
 
 /** Lists the distinct Talos settings of a rack, starting with its own. */
 export function allTalosOf(spec: Pick<RackSpec, 'talos' | 'machines' | 'classes'>): Talos[] {
-  const all = [{}, ...Object.values(spec.classes ?? {}), ...spec.machines].map((one) => talosOf(spec, one));
+  const withOwn = [...Object.values(spec.classes ?? {}), ...spec.machines].filter(({ talos }) => talos !== undefined);
+  const all = [{}, ...withOwn].map((one) => talosOf(spec, one));
   return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
 }

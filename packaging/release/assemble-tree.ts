@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { completionScripts } from '../../bin/completion/completion-scripts.ts';
 import { rackJsonSchema } from '../../rack/file/rack-json-schema.ts';
 import { makeWorldReadable } from '../make-world-readable.ts';
+import { nodeFlags } from '../set-up.ts';
 import type { Architecture } from './architectures.ts';
 import { copyLockedPackage } from './copy-locked-package.ts';
 import { renderManPages } from './render-man-pages.ts';
@@ -25,7 +26,7 @@ export async function copyProgram(lib: string, { npm }: Architecture, folder: st
 /** Uses `exec`, so that Node keeps the pid that the service manager started and passed its sockets to. */
 const launcher = `#!/bin/sh
 home=$(dirname "$(readlink -f "$0")")/../lib/rackwright
-exec "$home/node" "$home/lib/rackwright.js" "$@"
+exec "$home/node" ${nodeFlags.join(' ')} "$home/lib/rackwright.js" "$@"
 `;
 
 /** Lays out an installation under `root`, as under /usr. It works from any location. */

@@ -5,6 +5,7 @@ import { buildRootfs, entrypoint } from '../node-image/build-rootfs.ts';
 import { unpackDebian } from '../node-image/unpack-debian.ts';
 import { writeImage } from '../node-image/write-image.ts';
 import { readCommit } from '../read-commit.ts';
+import { nodeFlags } from '../set-up.ts';
 import type { Architecture } from './architectures.ts';
 
 /** The folders of the two OCI layouts. */
@@ -52,7 +53,7 @@ export async function buildImages(programs: ReadonlyMap<Architecture, string>, w
   await writeImage(rackwright, {
     ...common,
     roots: roots.rackwright,
-    entrypoint: [`${home}/node`, `${home}/lib/rackwright.js`],
+    entrypoint: [`${home}/node`, ...nodeFlags, `${home}/lib/rackwright.js`],
   });
   await writeImage(nodeAgent, { ...common, roots: roots.nodeAgent, entrypoint });
   return { rackwright, nodeAgent, debianPackages: [...packages].toSorted() };

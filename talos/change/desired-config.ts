@@ -1,7 +1,7 @@
 import type { Random } from '../../core/ports.ts';
 import type { MachineConfigRequest } from '../config/machine-config-request.ts';
 import { placeholderDisk } from '../config/placeholder-request.ts';
-import { renderMachineConfig } from '../config/render-machine-config.ts';
+import { buildMachineConfig } from '../config/render-machine-config.ts';
 import { type ConfigChange, diffConfigs } from '../diff/diff-configs.ts';
 import { parseDocuments } from '../document/parse-documents.ts';
 import { contractOf, type TalosContract } from '../document/talos-contract.ts';
@@ -47,8 +47,7 @@ export function renderDesiredConfig(
   const now = parseDocuments(running).documents;
   const form = contractMarkers.find(({ kind }) => now.some((document) => document.kind === kind))?.form ?? 'v1.11';
   // The placeholder disk is replaced by the live install settings below.
-  const rendered = renderMachineConfig({ ...request, form, installDisk: placeholderDisk });
-  const documents = parseDocuments(rendered).documents;
+  const documents = buildMachineConfig({ ...request, form, installDisk: placeholderDisk });
   const [before, images] = [imagesOf(now), imagesOf(documents)];
   const config = renderDocuments(preserveLiveValues(now, documents));
   const minor = contractOf(request.spec.talos.version);

@@ -1,4 +1,5 @@
-import { createSecureContext, type SecureContext, type SecureVersion } from 'node:tls';
+import type { SecureContext, SecureVersion } from 'node:tls';
+import { createTlsContext } from './tls-context.ts';
 
 const contexts = new Map<SecureVersion, SecureContext>();
 
@@ -7,7 +8,7 @@ const contexts = new Map<SecureVersion, SecureContext>();
  * default CAs would take longer than the handshake. The context is shared, since it holds no connection state.
  */
 export function anonymousTlsContext(minVersion: SecureVersion): SecureContext {
-  const context = contexts.get(minVersion) ?? createSecureContext({ ca: [], minVersion });
+  const context = contexts.get(minVersion) ?? createTlsContext({ ca: [], minVersion });
   contexts.set(minVersion, context);
   return context;
 }

@@ -1,5 +1,5 @@
 import { isIPv4, isIPv6 } from 'node:net';
-import { checkServerIdentity, createSecureContext } from 'node:tls';
+import { checkServerIdentity, type SecureContext } from 'node:tls';
 import { type ChannelCredentials, type ChannelOptions, Client, credentials } from '@grpc/grpc-js';
 import { opensslPem } from '../keys/certificates/private-key.ts';
 import type { TalosKeys } from '../keys/talos-keys.ts';
@@ -7,6 +7,7 @@ import { anonymousTlsContext } from './anonymous-tls-context.ts';
 import type { GrpcEndpoint } from './grpc-channel.ts';
 import { KeepAliveCredentials } from './keep-alive-credentials.ts';
 import { PinnedCredentials } from './pinned-credentials.ts';
+import { createTlsContext } from './tls-context.ts';
 
 /** The address of a machine's Talos API and the credentials for it. */
 export interface TalosTarget {
@@ -77,7 +78,7 @@ export function openEndpoint(place: HostPort, target: Pick<TalosTarget, 'keys' |
 const minVersion = 'TLSv1.2';
 
 /** Caches TLS contexts: creating one costs half a handshake, and all machines use the same credentials. */
-const contexts = new WeakMap<object, ReturnType<typeof createSecureContext>>();
+const contexts = new WeakMap<object, SecureContext>();
 
 function tlsCredentials(
   { address }: HostPort,
@@ -85,7 +86,7 @@ function tlsCredentials(
 ): ChannelCredentials {
   if (keys !== undefined) {
     const { ca, cert, key } = keys;
-    const context = contexts.get(keys) ?? createSecureContext({ ca, cert, key: opensslPem(key), minVersion });
+    const context = contexts.get(keys) ?? createTlsContext({ ca, cert, key: opensslPem(key), minVersion });
     contexts.set(keys, context);
     return credentials.createFromSecureContext(context, {
       checkServerIdentity: (_, shown) => checkServerIdentity(address, shown),

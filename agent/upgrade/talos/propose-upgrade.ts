@@ -57,13 +57,14 @@ export async function proposeUpgrade(
   // All machines already run the target, perhaps upgraded by other means: record it as the cluster's version.
   if (machines.length === 0 && only.length === 0 && !options.readOnly) await recordTalosVersion(rack, 'the machines');
   const mayHaveDrbd = ({ observation: { image } }: ObservedMachine) => image?.extensions.includes('drbd') ?? true;
+  const alone = new Set(pending.filter(mayHaveDrbd).map(({ entry }) => entry.name));
   const batches = batchesOf(machines, {
     ...options.pace,
     allWorkers: installedMachines(rack, []).filter(({ role }) => role === 'worker').length,
     begun: pending
       .filter((one) => isUnfinished(one) || rack.memory.upgradeOf(one.entry.name).isUncertain)
       .map(({ entry }) => entry.name),
-    isAlone: (name) => pending.some((one) => one.entry.name === name && mayHaveDrbd(one)),
+    isAlone: (name) => alone.has(name),
   });
   const plan = upgradePlan(batches, upgradeDeps(rack), options);
   const view = await viewGates(rack, plan, await viewUpgrade(rack, { plan, seen }));
@@ -100,8 +101,9 @@ async function viewUpgrade(
   const learned = measuredStepMinutes(journal.entries);
   const viewed = { spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map(), learned };
   const view = await viewPlan(viewed, plan);
+  const byName = new Map(seen.map((one) => [one.entry.name, one]));
   const withChange = (machine: PlannedMachine): PlannedMachine => {
-    const { entry, observation } = seen.find((one) => one.entry.name === machine.name) ?? {};
+    const { entry, observation } = byName.get(machine.name) ?? {};
     const target = upgradeTarget(spec, entry);
     if (observation === undefined || runsTarget(observation, target)) return { ...machine, changes: [] };
     const before = systemName(systemOf(observation));

@@ -97,7 +97,7 @@ describe('followEvents', () => {
 describe('recordEvents', () => {
   it('stays bounded under traffic from unknown machines, and yields each run event once', async () => {
     const { files, follow } = setUp(() => true);
-    const log = await recordEvents('/state', files, 10_000);
+    const log = await recordEvents('/state', files, { maxBytes: 10_000 });
     const timed = (event: StampedEvent, second: number) => ({ ...event, at: new Date(second * 1000).toISOString() });
     log.note(timed(started('served'), 0));
     log.note(timed(done('a'), 1));

@@ -102,7 +102,7 @@ export async function runRackCommand(
       const listener = await serveMetrics(metrics, flags.metrics, world.network);
       held.push({ release: () => listener.close() });
     }
-    log = await recordEvents(stateDirectory, files);
+    log = await recordEvents(stateDirectory, files, { clock });
     for (const event of early) log.note(event);
     const { pause, stop, leave } = interrupts;
     const options: RackOptions = {
