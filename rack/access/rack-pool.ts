@@ -9,15 +9,18 @@ import type { ClusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 export function rackPool(
   { machines }: Pick<RackSpec, 'machines'>,
   secrets: Pick<ClusterSecrets, 'login'>,
-  { maxIdle, canProxy = () => true }: { readonly maxIdle?: number; readonly canProxy?: () => boolean } = {},
+  {
+    maxIdle,
+    canProxy = () => true,
+  }: { readonly maxIdle?: number; readonly canProxy?: (machine: string) => boolean } = {},
 ): TalosPool {
-  const addresses = new Set(machines.map(({ address }) => address));
+  const names = new Map(machines.map(({ address, name }) => [address, name]));
   const controlPlanes: readonly HostPort[] = machines
     .filter(({ role }) => role === 'controlplane')
     .map(({ address }) => ({ address }));
-  const isOther = ({ address, port = 50_000 }: HostPort) => port !== 50_000 || !addresses.has(address);
+  const isOther = ({ address, port = 50_000 }: HostPort) => port !== 50_000 || !names.has(address);
   return new TalosPool(maxIdle, (address) =>
-    addresses.has(address) && canProxy()
+    names.has(address) && canProxy(names.get(address) ?? '')
       ? [...(secrets.login()?.endpoints.filter(isOther) ?? []), ...controlPlanes]
       : [],
   );

@@ -14,11 +14,13 @@ export interface ApprovedDisk {
   readonly machine: string | undefined;
 }
 
-/** The last approved plan: its digest and the cluster settings (see `settingsOf`). */
+/** The last approved plan: its digest, the cluster settings (see `settingsOf`) and the disks that it writes. */
 export const lastPlan = (
   entries: readonly Pick<JournalEntry, 'record'>[],
-): { readonly plan: string; readonly settings: Memory } | undefined =>
-  entries.map(({ record }) => record).findLast((record) => record.type === 'plan.approved');
+): { readonly plan: string; readonly settings: Memory; readonly disks: Memory } | undefined => {
+  const { record } = entries.findLast((entry) => entry.record.type === 'plan.approved') ?? {};
+  return record?.type === 'plan.approved' ? record : undefined;
+};
 
 /**
  * The last approved disk of each machine, across all runs. An approval covers one install. It lapses when that install

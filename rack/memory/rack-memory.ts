@@ -1,7 +1,6 @@
 import type { Journal, JournalRecord } from '../../core/journal/journal.ts';
 import type { Disk } from '../../core/machines/machine.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
-import type { Memory } from '../../core/plan/step.ts';
 import type { DiskId } from '../machines/matching/resolve-disk.ts';
 import {
   type ApprovedCertificate,
@@ -39,7 +38,7 @@ export interface RackMemory {
   /** A test volume in the default pool was verified. */
   readonly hasVolumes: () => boolean;
   readonly restore: EtcdRestore;
-  readonly lastPlan: () => { readonly plan: string; readonly settings: Memory } | undefined;
+  readonly lastPlan: () => ReturnType<typeof lastPlan>;
   readonly approvedDisks: () => ReadonlyMap<string, ApprovedDisk>;
   readonly approvedCertificates: () => ReadonlyMap<string, ApprovedCertificate>;
   /** See `unfinishedDisk`. */

@@ -189,8 +189,12 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const scanOf = (addresses: readonly string[]) =>
     subnetScan(withoutVip(addresses, spec), { clock, knock: probeTalosApi });
   const nearby = subnetsOf(spec).flatMap(({ subnet }) => addressesNearby(subnet));
-  // No control plane can proxy during the first install.
-  const pool = rackPool(spec, secrets, { canProxy: () => memory.hasCluster() || memory.lastPlan() === undefined });
+  // No control plane can proxy before the bootstrap. An install needs a direct route, and polls its machine often.
+  const canProxy = (name: string) =>
+    memory.hasCluster()
+      ? memory.installOf(name).isConfirmed || memory.lastPlan()?.disks[name] === undefined
+      : memory.lastPlan() === undefined;
+  const pool = rackPool(spec, secrets, { canProxy });
   const watch = watchRack({
     spec,
     clock,
