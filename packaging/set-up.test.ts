@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { mentions } from '../test/fakes/mentions.ts';
 import { setUp } from './set-up.ts';
 
 const run = promisify(execFile);
@@ -41,7 +42,7 @@ describe('the command installed by npm run setup', () => {
 
   it('validates a rack file', async () => {
     const { stdout } = await run(command, ['validate', resolve('examples/three-nodes/rack.yaml')]);
-    expect(stdout).toContain('is valid');
+    expect(stdout).toMatch(mentions('rack.yaml', 'rack-7', 'v1.13.9'));
   });
 
   it('resolves relative paths against the caller’s working directory', async () => {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { evaluateStatus } from '../status/evaluate-status.ts';
 import { nextCommands } from '../status/next-commands.ts';
@@ -49,7 +50,7 @@ it('retries the webhook until it accepts, and does not resend after a restart', 
   );
   const second = await watch([[unreachable], [unreachable], [], [], []], [], first.files);
   expect(second.events).toEqual([false, true]);
-  expect(second.told.map(({ text }) => text)).toEqual(['rack-7: resolved: cp-2 is unreachable.']);
+  expect(second.told.map(({ text }) => text)).toEqual([mentioning('rack-7', 'resolved', 'cp-2')]);
 });
 
 it('warns 60, 30 and 7 days before a certificate expires, and on no other day', async () => {

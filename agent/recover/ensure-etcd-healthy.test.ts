@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import {
   healthyCluster,
   machines,
@@ -16,16 +17,13 @@ const unknownMember = { id: 9n, hostname: 'cp-9', isLearner: false };
 const removed = { name: 'cp-3', macs: [], at: '', isReplaced: false };
 
 it.each<[string, Partial<RecoveryFacts>]>([
-  [
-    'cp-9, which is not a control plane',
-    { machines: machines({ etcd: { ...memberView(1), members: [...members, unknownMember] } }) },
-  ],
-  ['it is upgrading', { machines: machines({}, { talos: { ...running, stage: 'upgrading' }, etcd: noResponse }) }],
-  ['cp-3 was declared dead', { memory: { ...memory, removed: [removed] } }],
-])('reports an etcd problem that matches no case: %s', (words, change) => {
+  ['cp-9', { machines: machines({ etcd: { ...memberView(1), members: [...members, unknownMember] } }) }],
+  ['upgrading', { machines: machines({}, { talos: { ...running, stage: 'upgrading' }, etcd: noResponse }) }],
+  ['cp-3', { memory: { ...memory, removed: [removed] } }],
+])('reports an etcd problem that matches no case, and names %s', (value, change) => {
   const facts = { ...healthyCluster, ...change };
   expect(findCases(facts)).toEqual([]);
-  expect(() => ensureEtcdHealthy(facts)).toThrow(words);
+  expect(() => ensureEtcdHealthy(facts)).toThrow(mentions(value));
 });
 
 it('accepts the replacement of a removed machine', () => {

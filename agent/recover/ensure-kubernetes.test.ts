@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
 import { healthySpec } from '../../installer/preflight/testing/healthy-rack.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { ensureKubernetes } from './ensure-kubernetes.ts';
 
 const client = (isReady: boolean) => ({ readyz: async () => isReady }) as KubeClient;
@@ -16,6 +17,6 @@ const evaluate = (...ready: string[]) =>
 
 it('distinguishes a lost VIP from API servers that are down, and fails for both', async () => {
   await expect(evaluate('shared')).resolves.toBeUndefined();
-  await expect(evaluate('cp-2')).rejects.toThrow('responds on cp-2, but not at the VIP');
-  await expect(evaluate()).rejects.toThrow('No Kubernetes API server');
+  await expect(evaluate('cp-2')).rejects.toThrow(mentions('cp-2', 'VIP'));
+  await expect(evaluate()).rejects.toThrow(/^(?!.*VIP).*Kubernetes API/);
 });

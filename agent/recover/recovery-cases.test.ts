@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import type { NodeFacts } from '../status/cluster-facts.ts';
 import {
   flux,
@@ -179,7 +180,7 @@ describe('findCases', () => {
       findCases({ ...healthyCluster, ...change }, kind).map(({ row }) => row.kind);
     expect(kinds({ ...dead({}), restore: 'lives' }, 'worker-dead')).toEqual(['worker-dead']);
     expect(kinds({ machines: machines({ etcd: leaderless(1) }, timeless, off) }, 'quorum-lost')[0]).toBe('clock-wrong');
-    expect(() => kinds({}, 'dead')).toThrow('unknown recovery case');
+    expect(() => kinds({}, 'dead')).toThrow(mentions('--case dead'));
   });
 
   it('removes no member based on responses from a removed machine at its address', () => {
@@ -196,12 +197,8 @@ describe('findCases', () => {
     const [first] = findCases({ ...healthyCluster, machines: machines({}, off) });
     expect(first?.finding).toEqual({
       machine: 'cp-2',
-      says: 'cp-2 is dead, but etcd has quorum: no data is lost, and etcd tolerates no further failure until it is replaced',
-      evidence: [
-        '10.0.0.2: no response',
-        'etcd: 2/3 members voting, quorum 2',
-        'Kubernetes: cp-2 is Ready (this can lag by a minute)',
-      ],
+      says: mentioning('cp-2'),
+      evidence: [mentioning('10.0.0.2'), mentioning('2/3', 2), mentioning('cp-2', 'Ready')],
     });
   });
 });

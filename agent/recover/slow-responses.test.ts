@@ -96,7 +96,10 @@ describe.each<[string, Omit<SlowCluster, 'delayOf'>, readonly string[]]>([
 
         if (trueCases.length === 0) return;
         expect(lines.some(isProblem)).toBe(true);
-        if (cases.length === 0) expect(() => ensureStateKnown(facts)).toThrow('Cannot tell');
+        if (cases.length === 0)
+          expect(() => ensureStateKnown(facts)).toThrow(
+            expect.objectContaining({ code: 'agent/state-unknown', exitCode: 6 }),
+          );
       }),
       { numRuns: 500 },
     ));

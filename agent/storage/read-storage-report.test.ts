@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubeClient } from '../../cluster/index.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { linstorAnswer } from '../../test/recorded/recorded-storage.ts';
 import { readStorageReport } from './read-storage-report.ts';
@@ -38,5 +39,5 @@ it('estimates when a pool will be full', async () => {
 });
 
 it('reports a thin pool that runs out of metadata space before data space', async () => {
-  expect((await report('10.94', '95.00'))('pool', 'n1')?.troubles).toEqual(['less than 10% of metadata space is free']);
+  expect((await report('10.94', '95.00'))('pool', 'n1')?.troubles).toEqual([mentioning('10%', 'metadata')]);
 });

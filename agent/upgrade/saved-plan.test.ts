@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import type { RackOptions } from '../../rack/index.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { changesSince, savePlans } from './saved-plan.ts';
 
 const machine = (before: string, more: Partial<PlannedMachine> = {}): PlannedMachine => ({
@@ -42,14 +43,10 @@ describe('a saved upgrade plan', () => {
   });
 
   it.each<[string, PlannedMachine, string]>([
-    ['runs another version', machine('v1.13.7'), 'cp-1: Talos is now v1.13.7 and would become v1.13.9'],
-    [
-      'was replaced',
-      machine('v1.13.8', { macs: ['c'] }),
-      'cp-1 was controlplane without a UUID a b at 10.0.0.1 and is',
-    ],
-    ['is new', machine('v1.13.8', { name: 'cp-2' }), 'cp-2 is not in the plan'],
-  ])('is refused when a machine %s', (_what, now, sentence) => {
-    expect(changesSince(planned, planOf(now))).toEqual([expect.stringContaining(sentence)]);
+    ['runs another version', machine('v1.13.7'), mentioning('cp-1', 'v1.13.7', 'v1.13.9')],
+    ['was replaced', machine('v1.13.8', { macs: ['c'] }), mentioning('cp-1', 'a b', '10.0.0.1', 'c', '10.0.0.1')],
+    ['is new', machine('v1.13.8', { name: 'cp-2' }), mentioning('cp-2')],
+  ])('is refused when a machine %s', (_what, now, change) => {
+    expect(changesSince(planned, planOf(now))).toEqual([change]);
   });
 });

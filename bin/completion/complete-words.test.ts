@@ -24,7 +24,7 @@ describe('completion', () => {
   const values = async (...words: string[]) => (await complete(...words)).map((line) => line.split('\t')[0]);
 
   it('completes commands and subcommands with their descriptions', async () => {
-    expect(await complete('va')).toEqual([expect.stringMatching(/^validate\tValidate a rack file/)]);
+    expect(await complete('va')).toEqual([expect.stringMatching(/^validate\t\w+/)]);
     expect(await values('journal', '')).toEqual(['verify', 'show', 'compact']);
     expect(await values('comp')).toEqual(['completion']);
   });

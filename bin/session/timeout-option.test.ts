@@ -27,7 +27,7 @@ describe('--timeout', () => {
   it.each(['9s', '2h', '60', 'soon', '-1m'])('rejects %s', async (text) => {
     for (const { exitCode, err } of [await run([`--timeout=${text}`]), await run([], { RACKWRIGHT_TIMEOUT: text })]) {
       expect(exitCode).toBe(4);
-      expect(err).toMatch(/(--timeout|RACKWRIGHT_TIMEOUT).*from 10s to 1h/);
+      expect(err).toMatch(/(--timeout|RACKWRIGHT_TIMEOUT).*10s.*1h/);
     }
   });
 });

@@ -46,7 +46,7 @@ describe('readEtcdSnapshot', () => {
     ['an empty file', new Uint8Array(), mentions(0)],
     ['a file of another format', Buffer.alloc(20_512, 'tar'), mentions(16)],
     ['a truncated snapshot', real.subarray(0, 12_000), mentions(12_000)],
-    [mentions(20_480), real.subarray(0, databaseBytes), /at byte 20480, the file ends/],
+    ['a copy of the database, without its hash', real.subarray(0, databaseBytes), mentions(20_480)],
     [
       'a bbolt database that is not from etcd',
       withHash((one) => rename(one, 'members', 'memberz')),

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import type { HttpDownloadCall, OpenHttp } from '../../core/ports.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { encodeArtifact } from './encode-artifact.ts';
 import { pushArtifact } from './push-artifact.ts';
 
@@ -26,7 +27,7 @@ function pushTo({ challenge = 'Basic', location = '/upload', holds = '', options
 
 describe('pushArtifact', () => {
   it('fails if the push was accepted but the tag does not point to it', async () => {
-    await expect(pushTo({}).pushed).rejects.toThrow('the tag main does not point to it');
+    await expect(pushTo({}).pushed).rejects.toThrow(mentions('oci://registry.lab/fleet', 'main'));
   });
 
   it('does not overwrite what another tool has pushed', async () => {
@@ -48,7 +49,7 @@ describe('pushArtifact', () => {
 
   it('sends no password without TLS', async () => {
     const { pushed, calls } = pushTo({ challenge: 'Bearer realm="http://tokens.lab/"' });
-    await expect(pushed).rejects.toThrow('does not use TLS');
+    await expect(pushed).rejects.toThrow(mentions('http://tokens.lab', 'TLS'));
     expect(calls).toHaveLength(1);
   });
 

@@ -3,7 +3,9 @@ import type { TalosObservation } from '../../core/machines/machine.ts';
 import type { CheckResult } from '../../core/plan/check-result.ts';
 import { evaluateGates } from '../../core/plan/gate.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
-import { healthySpec, now, observationOf, rackOf } from '../preflight/testing/healthy-rack.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
+import { machineChecks } from '../preflight/catalog.ts';
+import { healthySpec, machineSubject, now, observationOf, rackOf } from '../preflight/testing/healthy-rack.ts';
 import { installGates } from './install-gates.ts';
 import type { PlannedFacts } from './planned-facts.ts';
 
@@ -33,7 +35,8 @@ const stopped = (code: string, message: unknown = expect.anything()) => ({
 
 const slow = { links: [{ ...observationOf(1).links[0]!, speedMbit: 100 }] };
 const overrides = [{ check: 'link-speed', reason: 'lab' }];
-const message = 'eno1 runs at 100 Mbit/s; 1000 Mbit/s is required.';
+const linkSpeed = machineChecks.find(({ id }) => id === 'link-speed')!;
+const message = linkSpeed.evaluate(machineSubject({ talos: slow })).says;
 const inPlan = (more: Partial<CheckResult>): readonly CheckResult[] => [
   { ...{ check: 'link-speed', machine: 'cp-1', status: 'fail', says: message }, ...more },
 ];
@@ -45,7 +48,7 @@ describe('installGates', () => {
 
   it('repeat the preflight checks', async () => {
     expect(await evaluate(slow)).toMatchObject(
-      stopped('installer/machine-unfit', `Preflight checks failed on cp-1: link-speed: ${message}`),
+      stopped('installer/machine-unfit', mentioning('cp-1', 'link-speed', message)),
     );
   });
 
@@ -63,7 +66,7 @@ describe('installGates', () => {
   });
 
   it.each([
-    ['record an overridden result that was not in the plan', 'eno1 runs at 10 Mbit/s; 1000 Mbit/s is required.', 1],
+    ['record an overridden result that was not in the plan', 'another result', 1],
     ['do not record it twice', message, 0],
   ])('%s', async (_what, said, kept) => {
     const answer = await evaluate(slow, { overrides, checks: inPlan({ says: said, override: 'lab' }) });
@@ -74,10 +77,7 @@ describe('installGates', () => {
   it('stop when the disk contents changed since the plan, unless an earlier run started the install', async () => {
     const disks = [{ ...observationOf(1).disks[0]!, signatures: ['xfs on nvme0n1p1'] }];
     expect(await evaluate({ disks })).toMatchObject(
-      stopped(
-        'installer/disk-content-changed',
-        expect.stringMatching(/contained nothing when the plan was made, and now contains xfs on nvme0n1p1$/),
-      ),
+      stopped('installer/disk-content-changed', mentioning('/dev/nvme0n1', 'cp-1', 'xfs', 'nvme0n1p1')),
     );
     expect(await evaluate({ disks }, { contents: new Map() })).toMatchObject({ kind: 'pass' });
     expect(await evaluate({ disks }, { contents: new Map([['cp-1', 'xfs on nvme0n1p1']]) })).toMatchObject({
@@ -87,16 +87,10 @@ describe('installGates', () => {
 
   it('stop when the certificate was not in the plan or differs from it', async () => {
     expect(await evaluate({}, { certificates: new Map() })).toMatchObject(
-      stopped(
-        'installer/fingerprint-changed',
-        'cp-1 presented no certificate when the plan was made, and now presents print-1',
-      ),
+      stopped('installer/fingerprint-changed', mentioning('cp-1', 'print-1')),
     );
     expect(await evaluate({ fingerprint: 'other' })).toMatchObject(
-      stopped(
-        'installer/fingerprint-changed',
-        'cp-1 presented the certificate print-1 when the plan was made, and now presents other',
-      ),
+      stopped('installer/fingerprint-changed', mentioning('cp-1', 'print-1', 'other')),
     );
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { healthySpec } from '../preflight/testing/healthy-rack.ts';
 import { localClockGate } from './local-clock-gate.ts';
@@ -21,7 +22,7 @@ describe('localClockGate', () => {
 
   it('passes with an override, and records it once', async () => {
     const overrides = [{ check: 'own-clock', reason: 'lab' }];
-    const message = expect.stringContaining('not synchronized') as string;
+    const message = mentioning('NTP');
     expect(await evaluate(false, { overrides })).toEqual({
       kind: 'pass',
       overridden: [{ check: 'own-clock', says: message, reason: 'lab' }],

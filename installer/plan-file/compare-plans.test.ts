@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StepHistory } from '../../core/plan/step.ts';
 import { decodeMachineHistory } from '../../rack/memory/machine-history.ts';
 import { type DisksToWrite, disksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { healthySpec, mac, observationOf, rackOf } from '../preflight/testing/healthy-rack.ts';
 import { comparePlans } from './compare-plans.ts';
 import { factsOf } from './plan-facts.ts';
@@ -46,10 +47,10 @@ describe('comparePlans', () => {
       { ...saved, plan: { ...saved.plan, digest: 'f'.repeat(64) } },
       { spec, memory: memoryOf(), now: prepared },
     );
-    expect(changes).toEqual([`the plan digest was ${'f'.repeat(64)} and is ${saved.plan.digest}`]);
+    expect(changes).toEqual([mentioning('f'.repeat(64), saved.plan.digest)]);
     const upgraded = { ...spec, talos: { ...spec.talos, version: 'v1.13.10' } };
     expect(await comparePlans(saved, { spec: upgraded, memory: memoryOf(), now: prepared })).toMatchObject([
-      expect.stringMatching(/^the plan digest was/),
+      mentioning(saved.plan.digest),
     ]);
   });
 
@@ -74,7 +75,7 @@ describe('comparePlans', () => {
       rackOf(observationOf(1, { fingerprint: 'x' }), ...[2, 3, 4].map((at) => observationOf(at))),
     );
     expect(await comparePlans(saved, { spec, memory: memoryOf(), now: prepared })).toEqual([
-      'cp-1: certificate was print-1 and is x',
+      mentioning('cp-1', 'print-1', 'x'),
     ]);
   });
 });

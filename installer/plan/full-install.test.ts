@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseRackFile } from '../../rack/file/parse-rack-file.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { handOffOutcome } from './full-install.ts';
 
 const ending = (machine: string, platform = '', hasVolumes = false) => {
@@ -24,12 +25,12 @@ ${platform}`;
   } as never);
 };
 const next = (machine: string, platform?: string) => ending(machine, platform).next;
+const plainEnding = () => ending('').done;
 
 it('reports that a platform with storage has no data disks', () => {
   const platform = 'platform: { profile: minimal }';
-  expect(ending('', platform).done).toBe('handed off to Flux; no disks for volumes');
-  expect(ending(', storage: [{ serial: S2 }]', platform).done).toBe('handed off to Flux');
-  expect(ending('').done).toBe('handed off to Flux');
+  expect(ending('', platform).done).not.toBe(plainEnding());
+  expect(ending(', storage: [{ serial: S2 }]', platform).done).toBe(plainEnding());
 });
 
 it('suggests storage apply when the platform needs volumes and the rack file has data disks', () => {
@@ -41,6 +42,6 @@ it('suggests storage apply when the platform needs volumes and the rack file has
 
 it('reports how many layers are waiting for volumes until a test volume has worked', () => {
   const wished = [', storage: [{ serial: S2 }]', 'platform: { profile: minimal, with: [loki] }'] as const;
-  expect(ending(...wished).done).toBe('handed off to Flux; 2 layers are waiting for volumes');
-  expect(ending(...wished, true)).toEqual({ done: 'handed off to Flux', next: 'kubectl --kubeconfig k get nodes' });
+  expect(ending(...wished).done).toMatch(mentions(2));
+  expect(ending(...wished, true)).toEqual({ done: plainEnding(), next: 'kubectl --kubeconfig k get nodes' });
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { readFluxSecrets } from './read-flux-secrets.ts';
 
 const secret = 'apiVersion: v1\nkind: Secret\nstringData: { password: hunter2 }\nmetadata:\n  name: git\n';
@@ -12,11 +13,12 @@ it('puts the Secrets into flux-system', async () => {
 });
 
 it.each([
-  [undefined, 'does not exist'],
-  ['', 'is empty'],
-  [secret.replace('Secret', 'ConfigMap'), 'is not a Secret'],
-  [`${secret}  namespace: default\n`, 'is in the namespace default'],
-  [`${secret}sops: {}\n`, 'is encrypted with sops'],
-])('refuses an unusable file without quoting a value (%#)', async (text, reason) => {
-  await expect(read(text)).rejects.toThrow(new RegExp(`^(?!.*hunter2).*/rack/git.yaml.*${reason}`));
+  [undefined, []],
+  ['', []],
+  [secret.replace('Secret', 'ConfigMap'), ['ConfigMap git']],
+  [`${secret}  namespace: default\n`, ['default', 'flux-system']],
+  [`${secret}sops: {}\n`, ['sops']],
+])('refuses an unusable file without quoting a value (%#)', async (text, values) => {
+  await expect(read(text)).rejects.toThrow(mentions('flux.secretsFile', '/rack/git.yaml', ...values));
+  await expect(read(text)).rejects.toMatchObject({ message: expect.not.stringContaining('hunter2') as string });
 });

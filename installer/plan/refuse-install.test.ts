@@ -3,6 +3,7 @@ import { Journal } from '../../core/journal/journal.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { healthySpec } from '../preflight/testing/healthy-rack.ts';
 import { ensureNoneJoins } from './refuse-install.ts';
@@ -17,7 +18,7 @@ async function installAfter(...done: readonly string[]) {
 
 describe('ensureNoneJoins', () => {
   it('refuses to add a control plane to an existing cluster', async () => {
-    expect(await installAfter('bootstrap-etcd', 'install/cp-1', 'install/cp-2')).toThrow(/cp-3 would join it/);
+    expect(await installAfter('bootstrap-etcd', 'install/cp-1', 'install/cp-2')).toThrow(mentions('cp-3'));
   });
 
   it('passes if all control plane installs have started or there is no cluster yet', async () => {

@@ -3,6 +3,7 @@ import type { Plan } from '../../core/plan/step.ts';
 import { parseRackFile } from '../../rack/file/parse-rack-file.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { withVolumes } from './with-volumes.ts';
 
 const text = (storage: string) => `
@@ -56,7 +57,10 @@ describe('up with a platform that needs volumes', () => {
   const whole = ['pools', 'platform/storage', 'platform/loki'];
 
   it('creates the pools, and is done only when the layers that need them are ready', async () => {
-    expect(await up()).toMatchObject({ did: whole, outcome: { kind: 'done', what: 'handed off to Flux' } });
+    expect(await up()).toMatchObject({
+      did: whole,
+      outcome: { kind: 'done', what: expect.stringMatching(/^\D*Flux\D*$/) as string },
+    });
     expect((await up({ isInterrupted: true })).outcome).toEqual({ kind: 'interrupted' });
   });
 
@@ -68,7 +72,7 @@ describe('up with a platform that needs volumes', () => {
     expect(await up({ isProven: false })).toMatchObject({
       did: ['pools'],
       outcome: {
-        what: 'handed off to Flux; 2 layers are waiting for volumes',
+        what: mentioning('Flux', 2),
         next: 'rackwright storage apply lab.yaml',
       },
     });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { parseOverride } from './override.ts';
 
 const machines = ['cp-1', 'cp-2'];
@@ -14,19 +15,19 @@ describe('parseOverride', () => {
   });
 
   it.each([
-    ['cpus=x', /unknown check cpus.*Valid checks: .*cpu, memory/s],
-    ['=x', /unknown check/],
-    ['', /unknown check/],
-    ['cpu', /no reason/],
-    ['cpu=  ', /no reason/],
-    ['cpu@cp-2=', /no reason/],
-    ['cpu@cp-9=x', /no machine cp-9.*Valid machines: cp-1, cp-2/s],
-    ['cpu@=x', /no machine/],
-    ['vip@cp-1=x', /applies to the whole rack/],
-    ['install-disk=x', /cannot be overridden/],
-    ['install-disk-content@cp-1=x', /cannot be overridden/],
-    ['identity=x', /cannot be overridden/],
-    ['old-install=x', /cannot be overridden/],
+    ['cpus=x', mentions('cpus', 'cpu, memory')],
+    ['=x', mentions('cpu, memory')],
+    ['', mentions('cpu, memory')],
+    ['cpu', mentions("--override cpu='")],
+    ['cpu=  ', mentions("--override cpu='")],
+    ['cpu@cp-2=', mentions("--override cpu='")],
+    ['cpu@cp-9=x', mentions('cp-9', 'cp-1, cp-2')],
+    ['cpu@=x', mentions('cp-1, cp-2')],
+    ['vip@cp-1=x', mentions('vip', 'vip', '@cp-1')],
+    ['install-disk=x', mentions('install-disk', 'install-disk')],
+    ['install-disk-content@cp-1=x', mentions('install-disk-content', 'install-disk-content')],
+    ['identity=x', mentions('identity', 'identity')],
+    ['old-install=x', mentions('old-install', 'old-install')],
   ])('refuses %j', (text, words) => {
     const refused = expect.objectContaining({ code: 'installer/override-refused', exitCode: 4 }) as unknown;
     let thrown: unknown;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import type { ImageAnswer } from './probes/probes.ts';
 import { rackChecks } from './rack-checks.ts';
 import { mac, observationOf, rackSubject } from './testing/healthy-rack.ts';
@@ -45,92 +46,86 @@ const workerLink = (name: string) => (spec: RackSpec) => ({
 });
 const ours = observationOf(1, { mode: 'configured', stage: 'running' });
 
-const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, RegExp])[] = [
-  ['control-planes', 'pass', {}, /3 control planes: 1 may fail/],
-  ['control-planes', 'fail', { spec: first(2) }, /2 control planes/],
-  ['failure-domains', 'pass', { spec: domains('a', 'b', 'c', 'a') }, /No single rack/],
-  ['failure-domains', 'fail', { spec: domains('a', 'a', 'b', 'b') }, /Losing rack a would lose etcd quorum/],
-  ['failure-domains', 'unknown', {}, /No failureDomain is set for cp-1, cp-2, cp-3/],
-  ['machine-configs', 'pass', { spec: workerLink('eno1') }, /match the links/],
-  ['machine-configs', 'fail', { spec: workerLink('eth7') }, /link eth7 not found/],
-  ['machine-configs', 'unknown', { observations: [observationOf(1)] }, /cp-2.* have not been read/],
-  ['subnets', 'pass', {}, /do not overlap/],
+const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, readonly (string | number)[]])[] = [
+  ['control-planes', 'pass', {}, [3, 1]],
+  ['control-planes', 'fail', { spec: first(2) }, [2]],
+  ['failure-domains', 'pass', { spec: domains('a', 'b', 'c', 'a') }, []],
+  ['failure-domains', 'fail', { spec: domains('a', 'a', 'b', 'b') }, []],
+  ['failure-domains', 'unknown', {}, ['failureDomain', 'cp-1', 'cp-2', 'cp-3']],
+  ['machine-configs', 'pass', { spec: workerLink('eno1') }, []],
+  ['machine-configs', 'fail', { spec: workerLink('eth7') }, ['eth7']],
+  ['machine-configs', 'unknown', { observations: [observationOf(1)] }, []],
+  ['subnets', 'pass', {}, []],
   [
     'subnets',
     'fail',
     { spec: (spec) => ({ ...spec, cluster: { ...spec.cluster, podSubnet: '10.0.0.0/16' } }) },
-    /overlaps network.subnet/,
+    ['network.subnet'],
   ],
   [
     'subnets',
     'fail',
     { observations: [observationOf(1, { addresses: [{ link: 'eno2', cidr: '10.244.3.4/24' }] })] },
-    /10.244.3.4\/24 on eno2/,
+    ['10.244.3.4/24', 'eno2'],
   ],
-  ['vip', 'pass', {}, /10.0.0.10 is not in use/],
-  [
-    'vip',
-    'pass',
-    { probes: { vip: { kind: 'somebody', mac: mac(1) } }, observations: [ours] },
-    /control plane of this cluster/,
-  ],
-  ['vip', 'fail', { probes: { vip: { kind: 'somebody', mac: mac(1) } } }, /10.0.0.10 is in use by/],
-  ['vip', 'fail', { probes: { vip: { kind: 'ourselves' } } }, /this computer/],
-  ['vip', 'fail', { spec: network({ vip: '10.9.0.1' }) }, /not a host address of 10.0.0.0\/24/],
-  ['vip', 'unknown', { probes: { vip: { kind: 'unasked', why: 'no ARP' } } }, /no ARP/],
-  ['own-clock', 'pass', {}, /is 0.0 s ahead of ntp.example\./],
-  ['own-clock', 'pass', ownClock(undefined, -3000), /3.0 s behind ntp.example, which is more than recommended/],
-  ['own-clock', 'pass', ownClock(false, 20), /0.0 s ahead of ntp.example/],
-  ['own-clock', 'pass', ownClock(true), /reports its clock as synchronized; this computer cannot reach ntp.example/],
-  ['own-clock', 'fail', ownClock(true, 60_000), /60.0 s ahead of ntp.example/],
-  ['own-clock', 'fail', ownClock(false), /is not synchronized, and this computer cannot reach ntp.example/],
-  [
-    'own-clock',
-    'fail',
-    { probes: { ownClock: { isSynchronized: false, servers: [] } } },
-    /no NTP server is configured/,
-  ],
-  ['own-clock', 'unknown', ownClock(undefined), /does not report whether/],
-  ['gateway', 'pass', {}, /10.0.0.1 is reachable/],
-  ['gateway', 'fail', { probes: { gateway: { kind: 'nobody' } } }, /gateway .* is unreachable/],
-  ['gateway', 'unknown', { spec: network({ gateway: undefined }) }, /names no gateway/],
-  ['default-route', 'pass', {}, /10.0.0.1/],
-  ['default-route', 'fail', { spec: network({ gateway: undefined, nameservers: ['1.1.1.1'] }) }, /no route to 1.1.1.1/],
-  ['default-route', 'unknown', { spec: network({ gateway: undefined }) }, /inside the subnet/],
-  ['dns', 'pass', {}, /ghcr.io is resolved by 10.0.0.1/],
-  ['dns', 'pass', { probes: { dns: { name: '10.0.0.5', answers: new Map() } } }, /machines pull images from 10.0.0.5/],
-  ['dns', 'fail', dns({ kind: 'silent' }), /is unreachable/],
-  ['dns', 'fail', dns({ kind: 'knows-not' }), /cannot resolve ghcr.io/],
-  ['dns', 'fail', dns({ kind: 'wildcard', address: '1.2.3.4' }), /nonexistent names to 1.2.3.4/],
-  ['dns', 'unknown', { spec: network({ nameservers: [] }) }, /no DNS server/],
-  ['installer-image', 'pass', {}, /sha256:ab/],
-  [
-    'installer-image',
-    'fail',
-    image({ kind: 'missing', says: 'r answers 404' }),
-    /does not have r\/x:v1: r answers 404/,
-  ],
-  ['installer-image', 'unknown', image({ kind: 'unasked', why: 'no route' }), /no route/],
-  ['node-agent-image', 'pass', {}, /does not need/],
-  ['node-agent-image', 'pass', agent({ kind: 'there' }), /exists/],
-  ['node-agent-image', 'fail', agent({ kind: 'missing', says: '404' }, { driver: 'local' }), /does not have r\/agent/],
-  ['node-agent-image', 'unknown', agent({ kind: 'missing', says: '404' }), /does not have r\/agent/],
-  ['node-agent-image', 'unknown', agent({ kind: 'unasked', why: 'no route' }, { driver: 'local' }), /no route/],
-  ['network-between', 'pass', { spec: first(1) }, /one machine/],
+  ['vip', 'pass', {}, ['10.0.0.10']],
+  ['vip', 'pass', { probes: { vip: { kind: 'somebody', mac: mac(1) } }, observations: [ours] }, []],
+  ['vip', 'fail', { probes: { vip: { kind: 'somebody', mac: mac(1) } } }, ['10.0.0.10']],
+  ['vip', 'fail', { probes: { vip: { kind: 'ourselves' } } }, []],
+  ['vip', 'fail', { spec: network({ vip: '10.9.0.1' }) }, ['10.0.0.0/24']],
+  ['vip', 'unknown', { probes: { vip: { kind: 'unasked', why: 'no ARP' } } }, []],
+  ['own-clock', 'pass', {}, ['0.0', 'ntp.example']],
+  ['own-clock', 'pass', ownClock(undefined, -3000), ['3.0', 'ntp.example']],
+  ['own-clock', 'pass', ownClock(false, 20), ['0.0', 'ntp.example']],
+  ['own-clock', 'pass', ownClock(true), ['ntp.example']],
+  ['own-clock', 'fail', ownClock(true, 60_000), ['60.0', 'ntp.example']],
+  ['own-clock', 'fail', ownClock(false), ['ntp.example']],
+  ['own-clock', 'fail', { probes: { ownClock: { isSynchronized: false, servers: [] } } }, []],
+  ['own-clock', 'unknown', ownClock(undefined), []],
+  ['gateway', 'pass', {}, ['10.0.0.1']],
+  ['gateway', 'fail', { probes: { gateway: { kind: 'nobody' } } }, []],
+  ['gateway', 'unknown', { spec: network({ gateway: undefined }) }, []],
+  ['default-route', 'pass', {}, ['10.0.0.1']],
+  ['default-route', 'fail', { spec: network({ gateway: undefined, nameservers: ['1.1.1.1'] }) }, ['1.1.1.1']],
+  ['default-route', 'unknown', { spec: network({ gateway: undefined }) }, []],
+  ['dns', 'pass', {}, ['ghcr.io', '10.0.0.1']],
+  ['dns', 'pass', { probes: { dns: { name: '10.0.0.5', answers: new Map() } } }, ['10.0.0.5']],
+  ['dns', 'fail', dns({ kind: 'silent' }), []],
+  ['dns', 'fail', dns({ kind: 'knows-not' }), ['ghcr.io']],
+  ['dns', 'fail', dns({ kind: 'wildcard', address: '1.2.3.4' }), ['1.2.3.4']],
+  ['dns', 'unknown', { spec: network({ nameservers: [] }) }, []],
+  ['installer-image', 'pass', {}, ['sha256:ab']],
+  ['installer-image', 'fail', image({ kind: 'missing', says: 'r answers 404' }), ['r/x:v1', 404]],
+  ['installer-image', 'unknown', image({ kind: 'unasked', why: 'no route' }), ['no route']],
+  ['node-agent-image', 'pass', {}, []],
+  ['node-agent-image', 'pass', agent({ kind: 'there' }), []],
+  ['node-agent-image', 'fail', agent({ kind: 'missing', says: '404' }, { driver: 'local' }), ['r/agent']],
+  ['node-agent-image', 'unknown', agent({ kind: 'missing', says: '404' }), ['r/agent']],
+  ['node-agent-image', 'unknown', agent({ kind: 'unasked', why: 'no route' }, { driver: 'local' }), ['no route']],
+  ['network-between', 'pass', { spec: first(1) }, []],
   [
     'network-between',
     'fail',
     { observations: [observationOf(1), observationOf(2, { address: '10.9.0.2' })] },
-    /cp-2 at 10.9.0.2: outside/,
+    ['cp-2', '10.9.0.2'],
   ],
-  ['network-between', 'unknown', {}, /within 2 ms/],
+  ['network-between', 'unknown', {}, [2]],
 ];
 
 describe('the preflight checks of the rack', () => {
-  it.each(cases)('%s: %s', (id, status, change, words) => {
+  it.each(cases)('%s: %s', (id, status, change, values) => {
     const finding = rackChecks.find((check) => check.id === id)!.evaluate(rackSubject(change));
-    expect(finding).toMatchObject({ status, says: expect.stringMatching(words) as string });
+    expect(finding.status).toBe(status);
+    for (const value of values) expect(finding.says).toMatch(mentions(value));
     expect(finding.hint === undefined).toBe(status === 'pass');
+  });
+
+  it('match their golden output', async () => {
+    const lines = cases.map(([id, , change]) => {
+      const { status, says } = rackChecks.find((check) => check.id === id)!.evaluate(rackSubject(change));
+      return `${id} ${status}: ${says}\n`;
+    });
+    await expect(lines.join('')).toMatchFileSnapshot('../../test/golden/rack-checks.txt');
   });
 
   it('each have a failing, a passing and an unknown test case', () => {

@@ -3,6 +3,7 @@ import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type EtcdView } from '../../rack/access/etcd-state.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { bootstrapEtcd, joinEtcd } from './bootstrap-etcd.ts';
 
 const names = ['cp-1', 'cp-2', 'cp-3'];
@@ -71,7 +72,7 @@ describe('bootstrapEtcd', () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
     expect(await setUp(told, waiting, waiting).bootstrap.check(past, signal)).toEqual({
       kind: 'blocked',
-      reason: 'etcd on cp-1 is bootstrapping: pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z',
+      reason: mentioning('cp-1', 'pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z'),
     });
   });
 
@@ -79,7 +80,7 @@ describe('bootstrapEtcd', () => {
     const told: EtcdView = { kind: 'waiting', isTold: true };
     expect(await setUp(waiting, told, waiting).bootstrap.check(never, signal)).toEqual({
       kind: 'blocked',
-      reason: 'another client has bootstrapped etcd on cp-2; cp-1 is waiting to join',
+      reason: mentioning('cp-2', 'cp-1'),
     });
   });
 
@@ -91,7 +92,7 @@ describe('bootstrapEtcd', () => {
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
     expect(await setUp(waiting, member('cp-1', 'cp-2'), waiting).bootstrap.check(past, signal)).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringContaining('cp-2 is already a member') as string,
+      reason: mentioning('cp-1', 'cp-2'),
     });
   });
 
@@ -128,13 +129,13 @@ describe('bootstrapEtcd', () => {
 
 describe('joinEtcd', () => {
   it.each<[string, EtcdView[], RegExp]>([
-    ['one has not joined', [member('cp-1'), waiting, waiting], /cp-1 sees cp-1; expected/],
-    ['one is a learner', [member('cp-1', 'cp-2?'), member('cp-1', 'cp-2?'), waiting], /cp-2 is still a learner/],
-    ['a learner has not started', [member('cp-1', '?'), waiting, waiting], /^a new member is still a learner/],
+    ['one has not joined', [member('cp-1'), waiting, waiting], mentions('cp-1', 'cp-1', 'cp-1, cp-2, cp-3')],
+    ['one is a learner', [member('cp-1', 'cp-2?'), member('cp-1', 'cp-2?'), waiting], /^(?!.*cp-[13]).*cp-2/],
+    ['a learner has not started', [member('cp-1', '?'), waiting, waiting], /^(?!.*cp-\d)\w/],
     [
       'members disagree',
       [member(...names), member('cp-1', 'cp-2'), member(...names)],
-      /cp-2 sees cp-1, cp-2; expected/,
+      mentions('cp-2', 'cp-1, cp-2', 'cp-1, cp-2, cp-3'),
     ],
     ['an unknown member votes', [member(...names, 'old-1'), member(...names), member(...names)], /old-1/],
   ])('waits while %s', async (_what, views, reason) => {

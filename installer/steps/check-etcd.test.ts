@@ -12,6 +12,7 @@ import { connectTalos } from '../../talos/index.ts';
 import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { serveTalos } from '../../talos/testing/serve-talos.ts';
 import { trueRandom } from '../../talos/testing/true-random.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { checkEtcd } from './check-etcd.ts';
 
@@ -66,14 +67,14 @@ describe('checkEtcd', () => {
   it('waits while a member raises an alarm, and names it', async () => {
     expect(await evaluate([AlarmType.NOSPACE])).toEqual({
       kind: 'blocked',
-      reason: 'etcd on cp-1 has an active NOSPACE alarm',
+      reason: mentioning('cp-1', 'NOSPACE'),
     });
   });
 
   it('does not treat an unknown alarm type as no alarm', async () => {
     expect(await evaluate([9 as AlarmType])).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringMatching(/Invalid response to EtcdAlarmList/) as string,
+      reason: mentioning('cp-1', 'EtcdAlarmList', 9),
     });
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient, KubeObject } from '../../cluster/index.ts';
 import type { Verdict } from '../../core/plan/step.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { checkApi, checkSystemPods } from './check-kubernetes.ts';
 
 const coreDns: KubeObject = {
@@ -43,7 +44,7 @@ describe('checkApi', () => {
   it('takes a refused connection for an API server that is starting', async () => {
     expect(await checkWith('connect ECONNREFUSED 10.0.0.10:6443')).toEqual({
       kind: 'blocked',
-      reason: 'kube-apiserver is not listening yet',
+      reason: mentioning('kube-apiserver'),
     });
   });
 

@@ -3,6 +3,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { renderMachineConfig, type TalosClient } from '../../talos/index.ts';
 import { exampleRequest, exampleSpec } from '../../talos/testing/example-request.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { fixKnownIssues } from './fix-known-issues.ts';
 
 const spec = exampleSpec({ network: { gateway: '10.0.0.1' } });
@@ -38,13 +39,11 @@ describe('fixKnownIssues', () => {
     });
     expect(await step.check(past, signal)).toMatchObject({
       kind: 'todo',
-      reason: 'node-1: etcd does not listen on the VIP',
+      reason: mentioning('node-1', 'etcd', 'VIP'),
     });
     await applyStep(step);
     expect(sent).toEqual(['node-1 kept', 'node-1 NO_REBOOT']);
-    expect(reported).toEqual([
-      'node-1: etcd will listen on the VIP only after the next reboot; reboot it when convenient.',
-    ]);
+    expect(reported).toEqual([mentioning('node-1', 'etcd', 'VIP')]);
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient, KubeObject } from '../../cluster/index.ts';
 import type { Step, StepHistory } from '../../core/plan/step.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { handOffToFlux } from './hand-off-to-flux.ts';
 
 const never: StepHistory = { uncertain: false, confirmed: false };
@@ -82,14 +83,19 @@ describe('handOffToFlux', () => {
   });
 
   it.each([
-    ['a CRD is not established', 'flux/definitions', [with_(crd, is('Established', 'False'))], /not established/],
+    [
+      'a CRD is not established',
+      'flux/definitions',
+      [with_(crd, is('Established', 'False'))],
+      mentions('CustomResourceDefinition', 'kustomizations.kustomize.toolkit.fluxcd.io'),
+    ],
     [
       'a controller is not available',
       'flux/controllers',
       [with_(deployment, is('Available', 'False'))],
-      /0 of 1 replicas/,
+      mentions('flux-system/flux', 0, 1),
     ],
-    ['an object was deleted', 'flux/controllers', [], /Deployment flux-system\/flux not found/],
+    ['an object was deleted', 'flux/controllers', [], /^\D*flux-system\/flux\D*$/],
     [
       'the source is not fetched',
       'flux/hand-off',
@@ -106,13 +112,13 @@ describe('handOffToFlux', () => {
       'only the previous revision is applied',
       'flux/hand-off',
       [readyAt(source, 'main@sha1:b'), readyAt(kustomization, 'main@sha1:a')],
-      /^Kustomization flux-system: main@sha1:b of its source is not applied yet$/,
+      mentions('Kustomization', 'flux-system', 'main@sha1:b'),
     ],
     [
       'the fetched revision is unknown',
       'flux/hand-off',
       [with_(source, is('Ready', 'True')), with_(kustomization, is('Ready', 'True'))],
-      /is not applied yet/,
+      mentions('Kustomization', 'flux-system'),
     ],
   ])('waits while %s', async (_what, id, there, reason) => {
     const verdict = await cluster(...there)

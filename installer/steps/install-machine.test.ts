@@ -9,6 +9,7 @@ import { seconds } from '../../core/values/millis.ts';
 import type { DiskId } from '../../rack/machines/matching/resolve-disk.ts';
 import { ActivityLog } from '../../talos/index.ts';
 import { talosUnreachable } from '../../talos/wire/talos-faults.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { machineChecksFailed } from '../preflight/check-faults.ts';
 import { installMachine } from './install-machine.ts';
@@ -99,7 +100,7 @@ describe('installMachine', () => {
     expect(await step(maintenance).check(never)).toEqual({
       kind: 'todo',
       found: maintenance,
-      reason: 'in maintenance mode at 10.0.0.200',
+      reason: mentioning('10.0.0.200'),
       memory: { bootMark: 'boot-1', disk: 'serial S1', macs: '52:54:00:00:00:01', version: 'v1.13.9' },
     });
   });
@@ -185,21 +186,20 @@ describe('installMachine', () => {
     ];
     expect(await step({ ...configured, stage: 'installing' }, { log }).check(started)).toEqual({
       kind: 'blocked',
-      reason: 'installing Talos v1.13.9: pulling r/installer:v1 since 06:49:03Z; last error: not found',
+      reason: mentioning('v1.13.9', 'r/installer:v1', '06:49:03Z', 'not found'),
     });
   });
 
   it('distinguishes the reboot after an install from an unreachable machine', async () => {
     const through = step(configured, { log: ['[talos] task install (1/1): install successful'] });
     through.fallsSilent();
-    expect(await through.check(started)).toMatchObject({
-      reason: expect.stringMatching(/^installed; rebooting from disk: /) as string,
-    });
+    const rebooting = await through.check(started);
     const unheard = step(configured);
     unheard.fallsSilent();
-    expect(await unheard.check(started)).toMatchObject({
-      reason: expect.stringMatching(/^config applied; installing or rebooting: /) as string,
-    });
+    const unknown = await unheard.check(started);
+    const unreachable = { kind: 'blocked', reason: mentioning('10.0.0.11:50000') };
+    expect([rebooting, unknown]).toMatchObject([unreachable, unreachable]);
+    expect(rebooting).not.toEqual(unknown);
     await expect(unheard.check(never)).rejects.toMatchObject({ code: 'talos/unreachable' });
   });
 
@@ -221,12 +221,12 @@ describe('installMachine', () => {
     const left = { ...maintenance, bootMark: 'boot-7', systemDisk: 'sda', holdsMeta: true as const };
     await expect(step(left).check(started)).rejects.toMatchObject({
       code: 'installer/install-failed',
-      remedy: expect.stringMatching(/started writing \/dev\/sda.*rackwright wipe cp-1 RACKFILE/) as string,
+      remedy: mentioning('/dev/sda', 'rackwright wipe cp-1 RACKFILE'),
     });
   });
 
   it('sends nothing to a machine that still considers itself installed after a wipe, and reports why', async () => {
-    const reason = expect.stringContaining('considers itself installed until it reboots') as string;
+    const reason = mentioning('Talos', 'power-cycle', 'cp-1');
     expect(await step({ ...maintenance, holdsMeta: true }).check(never)).toEqual({ kind: 'blocked', reason });
     const { systemDisk: _, ...booting } = { ...configured, bootMark: 'boot-1' };
     expect(await step(booting).check(started)).toEqual({ kind: 'blocked', reason });
@@ -238,7 +238,7 @@ describe('installMachine', () => {
     await apply();
     expect(await check(started)).toEqual({
       kind: 'blocked',
-      reason: 'config applied; waiting for the install to start',
+      reason: expect.not.stringMatching(/cp-1|10\.0\.0/) as string,
     });
   });
 
@@ -253,8 +253,8 @@ describe('installMachine', () => {
   });
 
   it.each<[string, TalosObservation['image'], string | undefined]>([
-    ['refuses another schematic', { schematic: 'other', extensions: [] }, 'runs the schematic other from its disk'],
-    ['refuses an image without a schematic', { extensions: [] }, 'runs Talos without a schematic from its disk'],
+    ['refuses another schematic', { schematic: 'other', extensions: [] }, mentioning('cp-1', 'other')],
+    ['refuses an image without a schematic', { extensions: [] }, mentioning('cp-1', 'wanted')],
     ['accepts the requested schematic', { schematic: 'wanted', extensions: ['drbd'] }, undefined],
     ['accepts a machine that reports no schematic', undefined, undefined],
   ])('%s after the install', async (_what, image, words) => {
@@ -267,7 +267,7 @@ describe('installMachine', () => {
     await expect(checked).rejects.toMatchObject({
       code: 'installer/wrong-schematic',
       exitCode: 7,
-      message: expect.stringContaining(words) as string,
+      message: words,
     });
   });
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type KubeClient, type KubeObject, platformLayers } from '../../cluster/index.ts';
 import type { StepHistory } from '../../core/plan/step.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { installPlatform } from './install-platform.ts';
 
 const never: StepHistory = { uncertain: false, confirmed: false };
@@ -45,7 +46,7 @@ describe('installPlatform', () => {
     expect(step('cilium').apply).toBeUndefined();
     expect(await step('cilium').check(never, signal)).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringMatching(/^Kustomization flux-system\/cilium not found: .*platform render/) as string,
+      reason: mentioning('flux-system/cilium', 'rackwright platform render'),
     });
   });
 

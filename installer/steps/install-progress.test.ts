@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import type { TalosObservation } from '../../core/machines/machine.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { installProgress } from './install-progress.ts';
 
 const observation = (mode: 'configured' | 'maintenance', bootMark = 'b1') =>
@@ -32,7 +33,7 @@ describe('installProgress', () => {
     const progress = installProgress({ connect });
     expect(progress.follow(observation('configured')).now).toBeUndefined();
     await over();
-    expect(progress.follow(observation('configured')).now).toEqual({ what: 'pulling r/installer:v1' });
+    expect(progress.follow(observation('configured')).now).toEqual({ what: mentioning('r/installer:v1') });
     expect(opened()).toBe(1);
     expect(progress.follow(observation('configured', 'b2')).now).toBeUndefined();
     await over();

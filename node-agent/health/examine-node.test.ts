@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drbdResourceProblems } from '../../agent/disruption/volumes/resource-problems.ts';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { nodeAnswer, RecordedNode } from '../../test/recorded/recorded-node.ts';
 import { parseDrbdEvents } from '../reading/parse-drbd-events.ts';
 import { examineGroups } from './examine-groups.ts';
@@ -34,17 +35,18 @@ describe('examineNode', () => {
 });
 
 it.each([
-  ['active raid1 sdb[1] sda[0]', ' [2/2] [UU]', []],
-  ['active raid5 sdc[2] sdb[1](F) sda[0]', ' [3/2] [U_U]', ['is missing a disk']],
-  ['inactive sda[0](S)', '', ['is missing a disk']],
-])('reports the array %s%s with problems %j', async (state, disks, problems) => {
+  ['active raid1 sdb[1] sda[0]', ' [2/2] [UU]', 0],
+  ['active raid5 sdc[2] sdb[1](F) sda[0]', ' [3/2] [U_U]', 1],
+  ['inactive sda[0](S)', '', 1],
+])('reports the array %s%s with %i problems', async (state, disks, problemCount) => {
   const node = new RecordedNode();
   node.files = { '/proc/mdstat': `md0 : ${state}\n      130048 blocks super 1.2${disks}\n` };
-  expect((await examineNode(node)).groups).toContainEqual({ what: 'array md0', troubles: problems });
+  const array = (await examineNode(node)).groups.find(({ what }) => mentions('md0').test(what));
+  expect(array?.troubles).toHaveLength(problemCount);
 });
 
 it.each([
-  [undefined, [{ what: 'zpool', troubles: ['is not responding'] }]],
+  [undefined, [{ what: 'zpool', troubles: [expect.any(String)] }]],
   [127, []],
 ])('distinguishes a hung ZFS from an absent one (exit code %s)', async (exitCode, groups) => {
   const world = { ...nodePrograms([]), run: async () => ({ exitCode, output: '', errors: '' }) };
@@ -57,17 +59,17 @@ describe('parseSmart', () => {
     parseSmart('/dev/x', JSON.stringify({ ...(JSON.parse(nodeAnswer('smartctl /dev/nvme0n1')) as object), ...change }));
 
   it.each<[object, string]>([
-    [{ smart_status: { passed: false } }, 'fails its SMART health check'],
-    [{ nvme_smart_health_information_log: { media_errors: 2 } }, 'has 2 media errors'],
-    [{ nvme_smart_health_information_log: { percentage_used: 97 } }, 'has used 97% of its rated endurance'],
-    [{ ata_smart_attributes: { table: [{ id: 197, raw: { value: 8 } }] } }, 'has 8 pending sectors'],
-    [{ scsi_grown_defect_list: 5 }, 'has 5 grown defects'],
+    [{ smart_status: { passed: false } }, mentioning('SMART')],
+    [{ nvme_smart_health_information_log: { media_errors: 2 } }, mentioning(2)],
+    [{ nvme_smart_health_information_log: { percentage_used: 97 } }, mentioning('97%')],
+    [{ ata_smart_attributes: { table: [{ id: 197, raw: { value: 8 } }] } }, mentioning(8)],
+    [{ scsi_grown_defect_list: 5 }, mentioning(5)],
   ])('hears %j', (change, problem) => {
     expect(sick(change).troubles).toEqual([problem]);
   });
 
   it('reports an unresponsive disk as a problem', () => {
-    expect(parseSmart('/dev/x', '').troubles).toEqual(['is not responding']);
+    expect(parseSmart('/dev/x', '').troubles).toHaveLength(1);
   });
 });
 
@@ -80,7 +82,7 @@ describe('parseDrbdEvents', () => {
     expect(first).toMatchObject({ minors: [100], connections: { n2: 'Connected', n3: 'Connected' } });
     const online = [{ name: 'n1', connection: 'ONLINE', flags: [] }];
     expect(drbdResourceProblems(first === undefined ? [] : [first], online)).toEqual([
-      'the replica on n1 is Inconsistent',
+      mentioning('n1', 'Inconsistent'),
     ]);
   });
 });

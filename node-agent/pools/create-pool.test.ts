@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { emptyDisk } from '../../test/fakes/storage-rack.ts';
 import type { NodeHost } from '../node-host.ts';
 import { createPool, surveyPool } from './create-pool.ts';
@@ -7,9 +8,9 @@ import { createPool, surveyPool } from './create-pool.ts';
 const pool = { kind: 'lvm-thin', group: 'local_data', volume: 'thin' } as const;
 
 it.each([
-  ['b', '/dev/b is not empty'],
-  ['c', 'no disk on this node has the serial c'],
-])('refuses a pool of disks a and %s: %s', async (serial, why) => {
+  ['b', mentioning('/dev/b')],
+  ['c', expect.stringMatching(/ c$/) as string],
+])('refuses a pool of disks a and %s', async (serial, why) => {
   const disks = [emptyDisk('a'), emptyDisk('b')];
   disks[1]?.joinZpool('tank', false);
   expect(await createPool(nodePrograms(disks), pool, [{ serial: 'a' }, { serial }])).toEqual({

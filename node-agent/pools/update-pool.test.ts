@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SimDisk } from '../../simulator/disk/sim-disk.ts';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import type { NodeHost } from '../node-host.ts';
 import { comparePool } from './compare-pool.ts';
 import { updatePool } from './update-pool.ts';
@@ -50,9 +51,9 @@ describe('updatePool', () => {
   });
 
   it.each<[string, readonly string[], RegExp]>([
-    ['removes no disk without a replacement', [], /a pool needs at least one disk/],
-    ['does not add a non-empty disk', ['A', 'C'], /nvme2n1 is not empty/],
-    ['does not add a disk that is not found', ['A', 'D'], /no disk on this node has the serial D/],
+    ['removes no disk without a replacement', [], /^[^/]+$/],
+    ['does not add a non-empty disk', ['A', 'C'], mentions('/dev/nvme2n1')],
+    ['does not add a disk that is not found', ['A', 'D'], mentions('D')],
   ])('%s', async (_what, serials, reason) => {
     const { world, disks, commands } = node();
     const last = disks.at(-1);
@@ -63,9 +64,7 @@ describe('updatePool', () => {
 
   it('changes nothing if it cannot share LVM locks with LINSTOR', async () => {
     const { world, commands } = node({ findProcess: async () => undefined });
-    expect((await updatePool(world, pool, named('A', 'B'))).obstacles).toEqual([
-      'no LINSTOR satellite is running on this node',
-    ]);
+    expect((await updatePool(world, pool, named('A', 'B'))).obstacles).toEqual([mentioning('LINSTOR')]);
     expect(commands).toEqual([]);
   });
 

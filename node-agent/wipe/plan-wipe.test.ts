@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import type { BlockDevice } from '../reading/block-device.ts';
 import type { NodeReading } from '../reading/read-node.ts';
 import { type ProbedDisk, planDiskWipe } from './plan-wipe.ts';
@@ -39,22 +40,22 @@ describe('planDiskWipe', () => {
     ...{ connections: {}, volumes: [] },
   };
   it.each<[string, NodeReading, ProbedDisk, RegExp]>([
-    ['is a member of an array', reading([a, b]), read(a), /^md0 also uses \/dev\/sdb/],
+    ['is a member of an array', reading([a, b]), read(a), mentions('md0', '/dev/sdb')],
     [
       'belongs to an inactive volume group on several disks',
       reading([sole, other], { physical: [member('/dev/sda'), member('/dev/sdb')] }),
       read(sole),
-      /^volume group old also uses \/dev\/sdb/,
+      mentions('old', '/dev/sdb'),
     ],
-    ['is used as swap', reading([sole], { swaps: ['/dev/sda'] }), read(sole, ['sda']), /in use as swap$/],
+    ['is used as swap', reading([sole], { swaps: ['/dev/sda'] }), read(sole, ['sda']), mentions('sda', 'swap')],
     // The device tree as a real kernel reports it.
     [
       'is replicated by DRBD',
       reading([replicated], { replicas: [replica] }),
       read(replicated),
-      /^sda is used by drbd1, a replica of r0$/,
+      mentions('sda', 'drbd1', 'r0'),
     ],
-    ['is one path of a multipath device', reading([path]), read(path), /^sda is used by dm-0 \(mpath\)$/],
+    ['is one path of a multipath device', reading([path]), read(path), mentions('sda', 'dm-0', 'mpath')],
   ])('refuses a disk that %s', (_what, of, disk, reason) => {
     expect(planDiskWipe(of, [disk])).toEqual({ kind: 'refused', obstacles: [expect.stringMatching(reason)] });
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { RecordedNode } from '../../test/recorded/recorded-node.ts';
 import { inspectNodeDisks, wipeNodeDisks } from './wipe-disks.ts';
 
@@ -11,8 +12,12 @@ describe('a disk with a leftover volume group', () => {
     expect(disks).toMatchObject([
       {
         path: '/dev/sda',
-        holds: ['volume group oldvg with data', 'ext4 "web" on oldvg-data', 'LVM2_member on sda'],
-        lastUse: expect.stringMatching(/^written 2026-12-17T/) as string,
+        holds: [
+          mentioning('oldvg', 'data'),
+          mentioning('ext4', '"web"', 'oldvg-data'),
+          mentioning('LVM2_member', 'sda'),
+        ],
+        lastUse: expect.stringMatching(/2026-12-17T/) as string,
       },
     ]);
     expect([obstacles, node.changes]).toEqual([[], []]);
@@ -24,17 +29,19 @@ describe('a disk with a leftover volume group', () => {
     const { obstacles } = await wipeNodeDisks(node, names, disk?.marks ?? []);
     expect(node.changes).toEqual(['dmsetup remove --noudevsync oldvg-data', 'wipefs --all /dev/sda']);
     // The recorded disk never becomes empty, which shows that exit code 0 alone is not trusted.
-    expect(obstacles).toEqual([expect.stringContaining('/dev/sda still holds LVM2_member')]);
+    expect(obstacles).toEqual([mentioning('/dev/sda', 'LVM2_member')]);
   });
 
   it('is left unchanged if it is in use or has unapproved contents', async () => {
     const node = new RecordedNode();
-    expect((await wipeNodeDisks(node, names, [])).obstacles).toEqual([expect.stringContaining('was not approved')]);
+    expect((await wipeNodeDisks(node, names, [])).obstacles).toEqual([
+      mentioning('LVM2_member', 'R25DdP-Wi1O-723K-mbbH-ssEB-nV8H-TiGYxl', 'sda'),
+    ]);
     const [disk] = (await inspectNodeDisks(node, names)).disks;
     node.busy.add('/dev/mapper/oldvg-data');
     node.files = { '/proc/1/mountinfo': '36 25 254:0 / /var/lib/web rw - ext4 /dev/mapper/oldvg-data rw\n' };
     const { obstacles } = await wipeNodeDisks(node, names, disk?.marks ?? []);
-    expect([obstacles, node.changes]).toEqual([['oldvg-data is in use, mounted at /var/lib/web'], []]);
+    expect([obstacles, node.changes]).toEqual([[mentioning('oldvg-data', '/var/lib/web')], []]);
   });
 
   it('is identified through sysfs when udev is unavailable', async () => {
@@ -50,6 +57,6 @@ describe('a disk with a leftover volume group', () => {
 
   it('is not found by an unknown serial', async () => {
     const { disks, obstacles } = await inspectNodeDisks(new RecordedNode(), [{ serial: 'SER' }]);
-    expect([disks, obstacles]).toEqual([[], ['no disk on this node has the serial SER']]);
+    expect([disks, obstacles]).toEqual([[], [mentioning('SER')]]);
   });
 });

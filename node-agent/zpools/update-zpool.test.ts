@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { nodePrograms } from '../../simulator/node/node-programs.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { emptyDisk } from '../../test/fakes/storage-rack.ts';
 import type { NodeHost } from '../node-host.ts';
 import { updateZpool } from './update-zpool.ts';
@@ -46,17 +47,17 @@ it('neither repeats nor completes a replacement that is still resilvering', asyn
   expect(await arrange(inProgress.with(2, '  b UNAVAIL'), 'a c')).toMatchObject({ ran: [], degraded: ['3'] });
 });
 
-it.each<[string, ...Parameters<typeof arrange>]>([
-  ['/dev/f is not empty', ['a', 'b'], 'a f'],
-  ['needs a new disk', ['a', 'b'], 'a'],
-  ['grow only by pairs', ['a', 'b'], 'a b c'],
-  ['of equal size', ['a', 'b'], 'a b c e'],
-  ['cannot add disks', ['a', 'b REMOVED'], 'a b c d'],
-  ['the kernel does not list', ['a', 'gone'], 'a c'],
-  ['an active spare', ['a', 'spare-1', '  b FAULTED', '  c'], 'a c d'],
-  ['differs from the rack file', inProgress, 'a b'],
-  ['does not report', ['a', 'b'], 'a d', inProgress],
-])('changes nothing and reports "%s"', async (why, ...given) => {
+it.each<[string, RegExp, ...Parameters<typeof arrange>]>([
+  ['a new disk is not empty', mentions('/dev/f'), ['a', 'b'], 'a f'],
+  ['a removed disk has no replacement', mentions('local_z', 1, 0), ['a', 'b'], 'a'],
+  ['a single disk is added', mentions('local_z'), ['a', 'b'], 'a b c'],
+  ['the added disks differ in size', mentions('local_z'), ['a', 'b'], 'a b c e'],
+  ['disks are added while one needs replacing', mentions('local_z'), ['a', 'b REMOVED'], 'a b c d'],
+  ['the kernel does not list a member', mentions('zpool scrub'), ['a', 'gone'], 'a c'],
+  ['a spare is active', mentions('zpool detach'), ['a', 'spare-1', '  b FAULTED', '  c'], 'a c d'],
+  ['another replacement is in progress', mentions('zpool detach'), inProgress, 'a b'],
+  ['the pool does not report its disks', mentions('local_z'), ['a', 'b'], 'a d', inProgress],
+])('changes nothing when %s', async (_what, why, ...given) => {
   const { ran, obstacles } = await arrange(...given);
-  expect([ran, obstacles.join()]).toEqual([[], expect.stringContaining(why)]);
+  expect([ran, obstacles.join()]).toEqual([[], expect.stringMatching(why)]);
 });

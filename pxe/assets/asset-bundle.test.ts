@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nodeLargeFiles } from '../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../bin/adapters/files/node-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { exportBundle, importBundle } from './asset-bundle.ts';
 import { AssetCache, hashOf } from './asset-cache.ts';
 import { type AssetLock, readLock } from './asset-lock.ts';
@@ -72,7 +73,7 @@ describe('an asset bundle', () => {
     await expect(importBundle({ path: join(directory, 'none'), lock, lockPath, cache }, ports)).rejects.toMatchObject({
       code: 'pxe/bundle-missing',
       exitCode: 4,
-      message: `Bundle ${join(directory, 'none')} does not exist`,
+      message: mentioning(join(directory, 'none')),
     });
   });
 

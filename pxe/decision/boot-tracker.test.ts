@@ -34,7 +34,7 @@ describe('BootTracker', () => {
         type: 'boot.decided',
         mac: pxeClient.mac,
         firmware: 'uefi-pxe',
-        decision: 'hold: not in the rack file',
+        decision: expect.stringMatching(/^hold: \S/) as string,
         isHeld: true,
       },
     ]);

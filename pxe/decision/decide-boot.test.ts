@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { bootFiles } from './boot-file.ts';
 import {
   type AvailableBootFiles,
@@ -50,8 +51,7 @@ describe('decideBoot', () => {
     expect(offeredBy(decideBoot(client, boot, offers))).toBe('tftp:undionly.kpxe');
     expect(decideBoot(client, boot, { ...offers, loaders: [] })).toMatchObject({
       kind: 'hold',
-      reason:
-        'x86 BIOS needs iPXE (undionly.kpxe), which was not found: install the Debian package ipxe, or set the machine to UEFI boot',
+      reason: mentioning('BIOS', 'undionly.kpxe', 'UEFI'),
     });
   });
 
@@ -84,7 +84,7 @@ describe('decideBoot', () => {
     expect(decideBoot(pxeClient, { ...boot, through: 'uefi-http' }, offers)).toMatchObject({
       kind: 'hold',
       machine: 'node-1',
-      reason: 'boot.through is uefi-http, but the request came from x64 UEFI',
+      reason: mentioning('boot.through', 'uefi-http', 'x64 UEFI'),
     });
   });
 
@@ -155,7 +155,7 @@ describe('decideBoot', () => {
     for (const one of [client, { ...client, firmware: 'ipxe' } as const]) {
       expect(decideBoot(one, boot, { ...offers, kernels: ['arm64'] })).toMatchObject({
         kind: 'hold',
-        reason: 'the UKI for amd64 has no kernel and initrd sections for iPXE',
+        reason: mentioning('UKI', 'amd64', 'iPXE'),
       });
     }
   });
@@ -170,9 +170,9 @@ describe('decideBoot', () => {
   });
 
   it.each<[ClientFirmware, number, string]>([
-    ['uefi-pxe', 6, 'there is no boot file for x86 UEFI (32 bit)'],
-    ['bios-http', 20, 'there is no boot file for x86 BIOS HTTP: set the machine to UEFI boot'],
-    ['other', 99, 'there is no boot file for architecture type 99'],
+    ['uefi-pxe', 6, mentioning('x86 UEFI', 32)],
+    ['bios-http', 20, mentioning('x86 BIOS HTTP', 'UEFI')],
+    ['other', 99, mentioning(99)],
   ])('holds a client without a boot file: %s %i', (firmware, type, reason) => {
     expect(decideBoot({ ...pxeClient, firmware, architectures: [type] }, boot, offers)).toMatchObject({
       kind: 'hold',
@@ -182,7 +182,7 @@ describe('decideBoot', () => {
 
   it('holds a machine whose architecture has no UKI', () => {
     const decision = decideBoot(httpClient, boot, { ...offers, ukis: { arm64: '/srv/arm64' } });
-    expect(decision).toMatchObject({ kind: 'hold', reason: 'boot.uki.amd64 is not set in the rack file' });
+    expect(decision).toMatchObject({ kind: 'hold', reason: mentioning('boot.uki.amd64') });
   });
 
   it('offers nothing to an installed or held machine', () => {

@@ -4,6 +4,7 @@ import type { Event } from '../../core/event.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { bytesOfIpv4 } from '../dhcp/ipv4-bytes.ts';
 import { encodedOption } from '../dhcp/option-table.ts';
 import { DhcpServer, type ExpectedClients } from './dhcp-server.ts';
@@ -138,7 +139,7 @@ describe('DISCOVER', () => {
     expect(given.size).toBe(9);
     expect(given).not.toContain('10.0.0.15');
     expect(await sendRequest('discover', 20)).toBe('silence');
-    expect(events.at(-1)).toMatchObject({ type: 'packet.dropped', reason: 'no free address in 10.0.0.0/24' });
+    expect(events.at(-1)).toMatchObject({ type: 'packet.dropped', reason: mentioning('10.0.0.0/24') });
     now += 600_001;
     expect(await sendRequest('discover', 20)).toMatch(/^offer/);
   });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import type { Lease } from './lease.ts';
 import { LeaseStore } from './lease-store.ts';
 
@@ -80,19 +81,19 @@ describe('LeaseStore', () => {
   });
 
   it.each([
-    ['not json', 'invalid JSON'],
-    ['7', 'not a lease object'],
-    ['{"address":"10.0.0.300"}', 'address is not an IPv4 address'],
-    ['{"address":"10.0.0.3","client":"x y"}', 'client is not a MAC address'],
-    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"lost"}', 'state must be one of'],
-    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"bound","until":"soon"}', 'until is not a timestamp'],
-  ])('rejects an invalid line with its line number: %s', async (line, why) => {
+    ['not json', ['JSON']],
+    ['7', []],
+    ['{"address":"10.0.0.300"}', ['IPv4']],
+    ['{"address":"10.0.0.3","client":"x y"}', ['MAC']],
+    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"lost"}', ['bound']],
+    ['{"address":"10.0.0.3","client":"52:54:00:00:00:01","state":"bound","until":"soon"}', ['until']],
+  ])('rejects an invalid line with its line number: %s', async (line, values) => {
     const files = new MemoryFiles();
     await (await LeaseStore.open('/leases', files)).commit(lease(1));
     await files.appendDurably('/leases', `${line}\n`);
     await expect(LeaseStore.open('/leases', files)).rejects.toMatchObject({
       code: 'pxe/lease-file-broken',
-      message: expect.stringContaining(`line 2: ${why}`) as string,
+      message: mentioning('/leases', 2, ...values),
     });
   });
 

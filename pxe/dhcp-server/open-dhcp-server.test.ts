@@ -3,6 +3,7 @@ import type { Emit } from '../../core/event.ts';
 import type { UdpOptions } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { packetOf } from '../decision/request.fixture.ts';
 import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
@@ -68,7 +69,7 @@ describe('openDhcpServer', () => {
     await expect(open(network)).rejects.toMatchObject({
       code: 'pxe/other-dhcp-server',
       exitCode: 3,
-      message: 'Another DHCP server is active on eth1: 10.98.0.2 offered 10.98.0.77',
+      message: mentioning('eth1', '10.98.0.2', '10.98.0.77'),
     });
     expect(network.openSockets).toEqual([]);
   });

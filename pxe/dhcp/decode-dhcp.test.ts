@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { packetOf } from '../decision/request.fixture.ts';
 import { ovmfPxeDiscover } from '../ovmf-requests.fixture.ts';
 import { type DecodedDhcp, decodeDhcp } from './decode-dhcp.ts';
@@ -93,10 +94,10 @@ describe('decodeDhcp', () => {
   });
 
   it.each([
-    ['a datagram shorter than the header', ovmfPxeDiscover.subarray(0, 239), 'DHCP message too short (239 bytes)'],
-    ['a BOOTP message', new Uint8Array(300), 'no DHCP magic cookie'],
-    ['an option longer than the datagram', withOptionBytes([60, 9, 80]), 'option 60 runs past the end'],
-    ['an option without a length', withOptionBytes([60]), 'option 60 runs past the end'],
+    ['a datagram shorter than the header', ovmfPxeDiscover.subarray(0, 239), mentioning(239)],
+    ['a BOOTP message', new Uint8Array(300), mentioning('DHCP')],
+    ['an option longer than the datagram', withOptionBytes([60, 9, 80]), mentioning(60)],
+    ['an option without a length', withOptionBytes([60]), mentioning(60)],
   ])('refuses %s', (_, bytes, reason) => {
     expect(decodeDhcp(bytes)).toEqual({ kind: 'malformed', reason });
   });

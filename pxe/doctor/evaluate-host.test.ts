@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { evaluateHost } from './evaluate-host.ts';
 import type { HostFacts } from './host-facts.ts';
 
@@ -121,7 +122,8 @@ describe('evaluating the host', () => {
     const evaluated = evaluateHost({ ...good, loaders: iPXE(['undionly.kpxe'], true) }).find(
       ({ id }) => id === 'boot/ipxe',
     );
-    expect(evaluated?.says).toBe('The rack file requires iPXE, but snponly.efi could not be found');
+    expect(evaluated?.says).toMatch(mentions('snponly.efi'));
+    expect(evaluated?.says).not.toContain('undionly.kpxe');
   });
 
   it('gives a remedy for every finding that does not pass', () => {

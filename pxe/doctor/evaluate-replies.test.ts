@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { identifyClient } from '../decision/identify-client.ts';
 import { dhcpMessage } from '../dhcp/dhcp-option.ts';
 import { bootReply, type DhcpPacket, noAddress } from '../dhcp/dhcp-packet.ts';
@@ -40,13 +41,13 @@ describe('evaluating DHCP replies', () => {
   it('passes a server that offers addresses without boot options', () => {
     const answer = answerOf(pxe, {});
     expect(idsOf(answer)).toEqual(['pass boot/dhcp-server']);
-    expect(describeReply(answer)).toBe('accepts the address');
+    expect(describeReply(answer)).not.toMatch(/\d/);
   });
 
   it('fails a server that sends option 60 without option 43', () => {
     const answer = answerOf(pxe, { vendorClass: 'PXEClient' });
     expect(idsOf(answer, answerOf(http, {}))).toEqual(['pass boot/dhcp-server', 'fail boot/option-60-alone']);
-    expect(describeReply(answer)).toMatch(/^queries 10\.0\.0\.1 on port 4011.*PXE-E16/);
+    expect(describeReply(answer)).toMatch(mentions('10.0.0.1', 4011, 'PXE-E16'));
   });
 
   it('only warns about option 60 without option 43 when boot.dhcp is firmware', () => {
@@ -55,9 +56,7 @@ describe('evaluating DHCP replies', () => {
       evaluateReplies(answers, ['10.0.0.2'], dhcp).find(({ id }) => id === 'boot/option-60-alone');
     const { verdict, says, remedy } = evaluateWith('firmware') ?? {};
     expect(verdict).toBe('warn');
-    expect(says).toMatch(
-      /UEFI firmware gets its address from Rackwright.* iPXE may still accept the offer from 10\.0\.0\.1/,
-    );
+    expect(says).toMatch(mentions('boot.dhcp: firmware', 'iPXE', '10.0.0.1'));
     expect(remedy).not.toContain('set boot.dhcp');
     expect(evaluateWith('proxy')).toMatchObject({
       verdict: 'fail',
@@ -69,12 +68,12 @@ describe('evaluating DHCP replies', () => {
   it('distinguishes a competing boot server from a stale boot file name', () => {
     const boots = answerOf(pxe, { vendorClass: 'PXEClient', vendorSpecific: skipDiscovery, bootFileName: 'a.efi' });
     expect(idsOf(boots)).toEqual(['pass boot/dhcp-server', 'fail boot/foreign-boot-file']);
-    expect(describeReply(boots)).toBe('boots a.efi');
+    expect(describeReply(boots)).toMatch(mentions('a.efi'));
     const stale = answerOf(pxe, {}, { file: 'stale.0' });
     expect(idsOf(stale)).toEqual(['pass boot/dhcp-server', 'warn boot/stale-boot-file']);
     const overHttp = answerOf(http, { vendorClass: 'HTTPClient', bootFileName: 'http://10.0.0.1/a.efi' });
     expect(idsOf(overHttp)).toEqual(['pass boot/dhcp-server', 'fail boot/foreign-boot-file']);
-    expect(describeReply(overHttp)).toBe('boots http://10.0.0.1/a.efi');
+    expect(describeReply(overHttp)).toMatch(mentions('http://10.0.0.1/a.efi'));
   });
 
   it('distinguishes a second ProxyDHCP server from Rackwright', () => {
@@ -102,6 +101,6 @@ describe('evaluating DHCP replies', () => {
     const options = new Map([...packet.options].filter(([code]) => code !== 54));
     const mute = { ...answer, packet: { ...packet, options } };
     expect(idsOf(mute)).toEqual(['pass boot/dhcp-server', 'warn boot/no-server-identifier']);
-    expect(describeReply(mute)).toMatch(/^ignores the offer: UEFI requires/);
+    expect(describeReply(mute)).toMatch(mentions('UEFI', 54));
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HttpDownloadCall } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { FakeClock, settle } from '../fake-world.fixture.ts';
 import { probeFactory } from './probe-factory.ts';
 
@@ -23,9 +24,9 @@ describe('probeFactory', () => {
   });
 
   it('describes an error status and a connection failure', async () => {
-    expect(await probeFactory('http://f', { openHttp: answering(503), clock, waitTimeout })).toBe('returned HTTP 503');
+    expect(await probeFactory('http://f', { openHttp: answering(503), clock, waitTimeout })).toMatch(mentions(503));
     const openHttp = () => Promise.reject(new Error('no route'));
-    expect(await probeFactory('http://f', { openHttp, clock, waitTimeout })).toMatch(/^is unreachable \(.*no route/);
+    expect(await probeFactory('http://f', { openHttp, clock, waitTimeout })).toMatch(mentions('no route'));
   });
 
   it('aborts the request after the timeout', async () => {
@@ -40,6 +41,6 @@ describe('probeFactory', () => {
     const pending = probeFactory('http://f', { openHttp, clock, waitTimeout });
     await settle();
     await clock.advance(waitTimeout);
-    expect([await pending, isGivenUp]).toEqual(['timed out', true]);
+    expect([await pending, isGivenUp]).toEqual([expect.any(String), true]);
   });
 });

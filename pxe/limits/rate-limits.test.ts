@@ -3,6 +3,7 @@ import type { Event } from '../../core/event.ts';
 import type { Fact } from '../../core/machines/rack.ts';
 import type { MacAddress } from '../../core/values/mac-address.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { httpClient } from '../decision/request.fixture.ts';
 import { FakeClock } from '../fake-world.fixture.ts';
 import { ovmfHttpDiscover } from '../ovmf-requests.fixture.ts';
@@ -36,7 +37,7 @@ describe('the rate limiter', () => {
     const { dhcp, events, clock } = setUp();
     expect([dhcp(1), dhcp(1), dhcp(1), dhcp(2)]).toEqual([true, true, false, true]);
     expect(events).toEqual([
-      { type: 'packet.dropped', from: '10.0.0.9', reason: 'DHCP rate limit exceeded by 01:01:01:01:01:01' },
+      { type: 'packet.dropped', from: '10.0.0.9', reason: mentioning('DHCP', '01:01:01:01:01:01') },
     ]);
     await clock.advance(seconds(1));
     expect(dhcp(1)).toBe(true);
@@ -85,7 +86,7 @@ describe('the rate limiter', () => {
   it('applies the port limit when every packet has a different MAC address', () => {
     const { dhcp, events } = setUp();
     expect([1, 2, 3, 4, 5, 6].map(dhcp)).toEqual([true, true, true, true, true, false]);
-    expect(events).toMatchObject([{ reason: 'DHCP rate limit exceeded on this port' }]);
+    expect(events).toMatchObject([{ reason: expect.stringMatching(/^DHCP\D*$/) as string }]);
   });
 
   it('throttles an address that requests too many files', () => {

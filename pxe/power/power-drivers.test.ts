@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProgramCall } from '../../core/ports.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { ipmiPower } from './ipmi-power.ts';
 import { programPower } from './program-power.ts';
 import { magicPacket } from './wake-on-lan.ts';
@@ -40,7 +41,7 @@ describe('ipmiPower', () => {
     const refused = program({ output: 'Set Chassis Boot Parameter 5 failed: Invalid data field in request\n' });
     await expect(ipmiPower(place, refused.run).bootFromNetworkOnce(signal)).rejects.toThrow(/Invalid data field/);
     const silent = program({ exitCode: 1, output: 'Error: Unable to establish IPMI v2 / RMCP+ session\n' });
-    await expect(ipmiPower(place, silent.run).on(signal)).rejects.toThrow(/unreachable or rejected the credentials/);
+    await expect(ipmiPower(place, silent.run).on(signal)).rejects.toThrow(mentions('the board', 'BMC'));
     const absent = program({ exitCode: undefined, output: 'spawn ipmitool ENOENT' });
     await expect(ipmiPower(place, absent.run).on(signal)).rejects.toMatchObject({ code: 'pxe/ipmitool-missing' });
   });
@@ -52,7 +53,7 @@ describe('programPower', () => {
 
   it('accepts only a valid power state', async () => {
     expect(await ending(0, 'off\n').status(signal)).toBe('off');
-    await expect(ending(0, 'OK\n').status(signal)).rejects.toThrow(/printed "OK"/);
+    await expect(ending(0, 'OK\n').status(signal)).rejects.toThrow(mentions('/rack/pdu.sh', '"OK"'));
   });
 
   it('distinguishes an unsupported action from a failure', async () => {

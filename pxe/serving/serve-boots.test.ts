@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import type { Fact } from '../../core/machines/rack.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { peImage } from '../assets/pe.fixture.ts';
 import type { BootIntent } from '../decision/decide-boot.ts';
 import { ascii, packetOf, withOptions } from '../decision/request.fixture.ts';
@@ -93,8 +94,8 @@ describe('serveBoots', () => {
       broadcast,
     );
     expect(events.slice(1)).toMatchObject([
-      { type: 'packet.dropped', reason: 'DHCP message too short (3 bytes)' },
-      { type: 'packet.dropped', reason: expect.stringContaining('option 93') as string },
+      { type: 'packet.dropped', reason: mentioning('DHCP', 3) },
+      { type: 'packet.dropped', reason: mentioning('52:54:00:98:00:02', 93) },
     ]);
   });
 

@@ -3,6 +3,7 @@ import type { Event } from '../../core/event.ts';
 import type { Fact } from '../../core/machines/rack.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { type BootIntent, decideBoot } from '../decision/decide-boot.ts';
 import { ascii, packetOf, withOptions } from '../decision/request.fixture.ts';
 import { encodeDhcp } from '../dhcp/encode-dhcp.ts';
@@ -228,7 +229,7 @@ describe('serveDhcp', () => {
       options: [encodedOption('requestedAddress', address), encodedOption('serverIdentifier', serverAddress)],
     });
     expect(await replies(encodeDhcp(request))).toEqual([]);
-    expect(events.at(-1)).toMatchObject({ reason: 'cannot write the lease: the disk is full' });
+    expect(events.at(-1)).toMatchObject({ reason: mentioning('the disk is full') });
   });
 
   it('closes its sockets when a port is in use', async () => {

@@ -4,6 +4,7 @@ import type { Clock } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { KubeStore } from '../../simulator/kubernetes/objects/kube-store.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { clusterLock } from './cluster-lock.ts';
 
@@ -34,7 +35,7 @@ describe('cluster lock', () => {
     await expect(other.step.check(never, signal)).rejects.toMatchObject({
       code: 'rack/cluster-claimed',
       exitCode: 5,
-      message: 'The cluster is locked by one',
+      message: mentioning('one'),
     });
     expect(await other.gate.check(undefined, signal)).toMatchObject({ kind: 'wait' });
     await one.release();
@@ -57,7 +58,7 @@ describe('cluster lock', () => {
     expect(await next.step.check(never, signal)).toMatchObject({ kind: 'blocked' });
     ended.add('dead');
     await applyStep(next.step);
-    expect(reported).toEqual([expect.stringMatching(/^the dead one exited without/)]);
+    expect(reported).toEqual([mentioning('the dead one')]);
     expect(await dead.gate.check(undefined, signal)).toMatchObject({ kind: 'stop' });
     // Otherwise it renews forever, because the fake clock never waits.
     await Promise.all([dead.release(), next.release()]);
@@ -87,7 +88,7 @@ describe('cluster lock', () => {
     await applyStep(other.step);
     expect(await asleep.gate.check(undefined, signal)).toMatchObject({
       kind: 'stop',
-      fault: { code: 'rack/cluster-claimed', message: 'The cluster is locked by other' },
+      fault: { code: 'rack/cluster-claimed', message: mentioning('other') },
     });
     await other.release();
   });

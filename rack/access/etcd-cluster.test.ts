@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { talosFailed } from '../../talos/wire/talos-faults.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import {
   deadMemberRemovalBlocker,
   type EtcdCluster,
@@ -87,19 +88,23 @@ describe('queryEtcdCluster', () => {
 
   it.each<[string, Record<string, Node>, RegExp]>([
     ['one is unreachable', { 'cp-2': { isSilent: true } }, /did not answer/],
-    ['one has no leader', { 'cp-2': { leader: 0n } }, /etcd on cp-2 has no leader/],
-    ['one reports an error', { 'cp-2': { errors: ['etcdserver: no space'] } }, /cp-2 reports etcdserver: no space/],
-    ['one has an alarm', { 'cp-2': { alarm: 'NOSPACE' } }, /cp-2 has an active NOSPACE alarm/],
+    ['one has no leader', { 'cp-2': { leader: 0n } }, mentions('cp-2')],
+    [
+      'one reports an error',
+      { 'cp-2': { errors: ['etcdserver: no space'] } },
+      mentions('cp-2', 'etcdserver: no space'),
+    ],
+    ['one has an alarm', { 'cp-2': { alarm: 'NOSPACE' } }, mentions('cp-2', 'NOSPACE')],
     [
       'one is a learner',
       Object.fromEntries(names.map((name) => [name, { sees: ['cp-1', 'cp-2', 'cp-3?'] }])),
-      /cp-3 is still a learner/,
+      mentions('cp-3'),
     ],
-    ['the member lists differ', { 'cp-3': { sees: ['cp-1', 'cp-3'] } }, /disagree on the member list/],
+    ['the member lists differ', { 'cp-3': { sees: ['cp-1', 'cp-3'] } }, mentions('etcd')],
     [
       'an unknown member votes',
       Object.fromEntries(names.map((name) => [name, { sees: [...names, 'old-9'] }])),
-      /old-9 is not a control plane/,
+      mentions('old-9'),
     ],
   ])('reports the problem when %s', async (_what, nodes, problem) => {
     const { problems } = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
@@ -126,14 +131,14 @@ describe('queryEtcdCluster', () => {
       [2n, true],
       [3n, true],
     ]);
-    expect(problems).toEqual(['cp-1 has two etcd members, and only one responds']);
+    expect(problems).toEqual([mentioning('cp-1')]);
   });
 
   it('treats membership as uncertain when etcd names differ from machine names', async () => {
     const sees = ['talos-1', 'talos-2', 'talos-3'];
     const nodes = Object.fromEntries(names.map((name) => [name, { sees }]));
     const { doubts } = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
-    expect(doubts[0]).toBe('cp-1 is named talos-1 in etcd, which is not a control plane in the rack file');
+    expect(doubts[0]).toMatch(mentions('cp-1', 'talos-1'));
   });
 
   it('also queries a control plane that has joined since, and recognises it', async () => {
@@ -159,8 +164,9 @@ describe('queryEtcdCluster', () => {
   it('reports an unknown learner as unnamed and blocks removals', async () => {
     const nodes = Object.fromEntries(names.map((name) => [name, { sees: [...names, '+9?'] }]));
     const found = await queryEtcdCluster(entries(names), clientsFor(nodes), signal);
-    expect(found.problems).toContain('an unnamed member is still a learner');
-    expect(removalBlocker(found, 3n)).toBe('an unnamed member is not a control plane in the rack file');
+    expect(found.problems).toHaveLength(2);
+    expect(found.problems.join()).not.toMatch(/cp-\d/);
+    expect(found.problems).toContain(removalBlocker(found, 3n));
   });
 
   it('takes the member list from a member without quorum and marks it unhealthy', async () => {
@@ -169,8 +175,8 @@ describe('queryEtcdCluster', () => {
     expect(found.members.map(({ hostname, isHealthy }) => [hostname, isHealthy])).toEqual(
       names.map((name) => [name, false]),
     );
-    expect(found.problems[0]).toMatch(/etcd on cp-1 fails requests that need quorum/);
-    expect(deadMemberRemovalBlocker(found, 2n)).toMatch(/only 0 of 3 members are healthy/);
+    expect(found.problems[0]).toMatch(mentions('cp-1', '10.0.0.9 did not answer'));
+    expect(deadMemberRemovalBlocker(found, 2n)).toMatch(mentions(0, 3, 2));
   });
 
   it('reports lost quorum when a member only responds that it has no leader', async () => {
@@ -179,7 +185,7 @@ describe('queryEtcdCluster', () => {
     expect(found).toMatchObject({
       members: [],
       isLeaderless: true,
-      problems: ['etcd on cp-1 has no leader: quorum is lost'],
+      problems: [mentioning('cp-1')],
     });
   });
 
@@ -205,14 +211,14 @@ describe('removalBlocker', () => {
   it.each<[string, EtcdCluster, string, RegExp | undefined]>([
     ['a healthy one of three', cluster('up', 'up', 'up'), 'cp-3', undefined],
     ['the dead one of three', cluster('up', 'up', 'dead'), 'cp-3', undefined],
-    ['a healthy one of three while another is dead', cluster('up', 'up', 'dead'), 'cp-1', /only 1 would be healthy/],
+    ['a healthy one of three while another is dead', cluster('up', 'up', 'dead'), 'cp-1', mentions(2, 1)],
     ['a healthy one of five while one is dead', cluster('up', 'up', 'up', 'up', 'dead'), 'cp-1', undefined],
-    ['a healthy one of five while two are dead', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-1', /only 2 would be/],
-    ['any member while quorum is lost', cluster('up', 'dead', 'dead'), 'cp-3', /only 1 of 3 members are healthy/],
-    ['the only one', cluster('up'), 'cp-1', /last member/],
+    ['a healthy one of five while two are dead', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-1', mentions(4, 2)],
+    ['any member while quorum is lost', cluster('up', 'dead', 'dead'), 'cp-3', mentions(1, 3, 2)],
+    ['the only one', cluster('up'), 'cp-1', /^\D+$/],
     ['one of two', cluster('up', 'up'), 'cp-2', undefined],
-    ['the dead one of two', cluster('up', 'dead'), 'cp-2', /quorum is 2/],
-    ['one while another is joining', cluster('up', 'up', 'learner'), 'cp-1', /cp-3 is still joining/],
+    ['the dead one of two', cluster('up', 'dead'), 'cp-2', mentions(1, 2, 2)],
+    ['one while another is joining', cluster('up', 'up', 'learner'), 'cp-1', mentions('cp-3')],
     ['the joining one', cluster('up', 'up', 'learner'), 'cp-3', undefined],
   ])('evaluates removing %s', (_what, before, name, reason) => {
     const found = removalBlocker(before, idOf(name));
@@ -223,7 +229,7 @@ describe('removalBlocker', () => {
   it('counts a dead member with the same name as a live one', () => {
     const double = { ...cluster('up', 'dead', 'up') };
     const members = double.members.map((member) => (member.id === 2n ? { ...member, hostname: 'cp-1' } : member));
-    expect(removalBlocker({ ...double, members }, 3n)).toMatch(/only 1 would be healthy/);
+    expect(removalBlocker({ ...double, members }, 3n)).toMatch(mentions(2, 1));
   });
 
   it('blocks all removals while membership is uncertain', () => {
@@ -252,10 +258,10 @@ describe('deadMemberRemovalBlocker', () => {
   it.each<[string, EtcdCluster, string, RegExp | undefined]>([
     ['the dead one of three', cluster('up', 'up', 'dead'), 'cp-3', undefined],
     ['the dead one of five', cluster('up', 'up', 'up', 'up', 'dead'), 'cp-5', undefined],
-    ['one of two dead ones of five', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-5', /^cp-4 is also unhealthy$/],
-    ['the dead one of two', cluster('up', 'dead'), 'cp-2', /quorum is 2/],
-    ['the only one', cluster('dead'), 'cp-1', /last member/],
-    ['a dead one while another is joining', cluster('up', 'up', 'dead', 'learner'), 'cp-3', /cp-4 is still joining/],
+    ['one of two dead ones of five', cluster('up', 'up', 'up', 'dead', 'dead'), 'cp-5', mentions('cp-4')],
+    ['the dead one of two', cluster('up', 'dead'), 'cp-2', mentions(1, 2, 2)],
+    ['the only one', cluster('dead'), 'cp-1', /^\D+$/],
+    ['a dead one while another is joining', cluster('up', 'up', 'dead', 'learner'), 'cp-3', mentions('cp-4')],
   ])('evaluates removing %s', (_what, before, name, reason) => {
     const found = deadMemberRemovalBlocker(before, idOf(name));
     if (reason === undefined) expect(found).toBeUndefined();

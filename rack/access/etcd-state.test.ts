@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import type { TalosClient } from '../../talos/index.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { readEtcdMembership, readEtcdState } from './etcd-state.ts';
 
 const { signal } = new AbortController();
@@ -58,7 +59,7 @@ describe('readEtcdState', () => {
     ],
     ['is Preparing with no directory', ['Preparing', fault('talos/not-found', 'operator')], { kind: 'waiting' }],
     ['is not started', [undefined], { kind: 'unclear' }],
-    ['is starting', ['Starting'], { kind: 'unclear', reason: 'etcd is Starting' }],
+    ['is starting', ['Starting'], { kind: 'unclear', reason: mentioning('Starting') }],
     ['runs', ['Running', [''], ['cp-1']], { kind: 'member' }],
     ['is Running and lists no members', ['Running'], { kind: 'unclear' }],
   ])('detects that etcd %s', async (_what, [state, paths, hostnames], view) => {
@@ -66,7 +67,7 @@ describe('readEtcdState', () => {
   });
 
   it('distinguishes a bootstrapped etcd that is still pulling its image from one waiting for bootstrap', async () => {
-    const image = /^pulling registry\.k8s\.io\/etcd:v3\.6\.12; last error: .*connection reset by peer/;
+    const image = mentions('registry.k8s.io/etcd:v3.6.12', 'connection reset by peer');
     expect(await readEtcdState(machine('Preparing', [''], [], ['Running pre state']), signal)).toEqual({
       kind: 'waiting',
       isTold: true,
@@ -82,7 +83,7 @@ describe('readEtcdState', () => {
     const failed = machine('Failed', [''], [], ['Failed to run pre stage: no image']);
     expect(await readEtcdState(failed, signal)).toEqual({
       kind: 'waiting',
-      says: 'service failed: Failed to run pre stage: no image',
+      says: mentioning('Failed to run pre stage: no image'),
     });
   });
 

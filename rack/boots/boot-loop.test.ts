@@ -4,6 +4,7 @@ import { Journal } from '../../core/journal/journal.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { type Millis, minutes, seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
 import { type BootLoopGuard, guardBootLoop } from './boot-loop.ts';
@@ -48,7 +49,7 @@ describe('guardBootLoop', () => {
     await boot(minutes(2));
     await boot(minutes(2));
     expect(guard.reasonFrozen('cp-1')).toMatch(
-      /requested a network boot 3 times.*not booting from disk.*rackwright node release cp-1 RACKFILE --reason WHY$/,
+      mentions('cp-1', 3, 30, 'rackwright node release cp-1 RACKFILE --reason WHY'),
     );
     expect(events).toMatchObject([{ type: 'machine.held', mac }]);
     expect(guard.reasonFrozen('cp-2')).toBeUndefined();

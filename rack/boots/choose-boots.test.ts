@@ -7,6 +7,7 @@ import { type MacAddress } from '../../core/values/mac-address.ts';
 import { minutes } from '../../core/values/millis.ts';
 import { exampleSpec } from '../../talos/testing/example-request.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { installStepId } from '../memory/machine-history.ts';
 import { chooseBoots } from './choose-boots.ts';
@@ -62,7 +63,7 @@ describe('the boot intent of a machine', () => {
     expect(choose.intent(mac, undefined)).toMatchObject({
       kind: 'hold',
       machine: 'cp-9',
-      reason: expect.stringMatching(/^it was removed from the cluster as cp-9 while unreachable/) as string,
+      reason: mentioning('rackwright node release cp-9 RACKFILE'),
     });
     await journal.append({ type: 'machine.released', machine: 'cp-9', reason: 'its disk was wiped' });
     expect(choose.intent(mac, undefined).kind).toBe('boot');

@@ -5,6 +5,7 @@ import { runPlan } from '../../core/plan/run-plan.ts';
 import { done, type Step, todo } from '../../core/plan/step.ts';
 import { minutes, seconds } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { type ControlRequest, issueControlRequest } from './control-requests.ts';
 import { withPauseAndLockGate } from './pause-and-lock-gate.ts';
@@ -72,7 +73,7 @@ describe('control requests from another terminal', () => {
       expect.objectContaining({
         type: 'step.waiting',
         step: 'drain/b',
-        reason: expect.stringMatching(/paused: lunch/) as string,
+        reason: mentioning('lunch', 'rackwright resume'),
       }),
     );
     await issue({ order: 'resume' });

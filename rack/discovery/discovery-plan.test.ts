@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Disk, type Machine, machineIdOf, type TalosObservation } from '../../core/machines/machine.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import type { ReadFailure } from '../machines/inventory/watch-rack.ts';
 import { discoveryPlan, discoveryTimeout } from './discovery-plan.ts';
 
@@ -74,9 +75,7 @@ const answered = { lastReading: { at: 1, observation: talos('maintenance') } };
 
 describe('discoveryPlan', () => {
   it('reports that an unreachable removed machine must be released, even if it was never seen', async () => {
-    const reason = expect.stringMatching(
-      /removed from the cluster as cp-1 .* rackwright node release cp-1 RACKFILE/,
-    ) as string;
+    const reason = mentioning('rackwright node release cp-1 RACKFILE');
     for (const seen of [[], [{ address: '10.0.0.9' }]])
       expect(await discoverWith({ isRemoved: true }, ...seen)).toEqual({ kind: 'blocked', reason });
     const there = { talos: talos('maintenance', disk('nvme0n1')) };
@@ -84,7 +83,7 @@ describe('discoveryPlan', () => {
   });
 
   it.each([
-    ['connect ECONNREFUSED 10.0.0.11:50000', 'has address 10.0.0.11'],
+    ['connect ECONNREFUSED 10.0.0.11:50000', expect.stringMatching(/^(?!.*ECONNREFUSED).*10\.0\.0\.11/) as string],
     ['connect EHOSTUNREACH 10.0.0.11:50000', 'connect EHOSTUNREACH 10.0.0.11:50000'],
   ])('takes only a refused connection for a machine that is booting: %s', async (message, reason) => {
     const atOwnAddress = { code: 'talos/unreachable', message };
@@ -92,7 +91,7 @@ describe('discoveryPlan', () => {
   });
 
   it.each([
-    ['talos/unreachable', /power it on/],
+    ['talos/unreachable', mentions('--address')],
     ['talos/refused', /^read failed$/],
   ])('picks the reason for an unseen machine by the fault code %s, not by its text', async (code, reason) => {
     expect(await discoverWith({ atOwnAddress: { code, message: 'read failed' } })).toEqual({
@@ -102,16 +101,16 @@ describe('discoveryPlan', () => {
   });
 
   it.each<[string, Partial<Machine>[], RegExp]>([
-    ['the machine has not been seen', [], /power it on/],
-    ['its firmware requests a boot file', [{ boot: { firmware: 'uefi-http' } }], /requested a boot file/],
+    ['the machine has not been seen', [], mentions('--address')],
+    ['its firmware requests a boot file', [{ boot: { firmware: 'uefi-http' } }], /^(?!.*(--address|\d))\w/],
     [
       'its firmware was offered a boot file',
       [{ boot: { firmware: 'uefi-http', offered: 'http://10.0.0.2/talos.efi' } }],
-      /was offered http:\/\/10\.0\.0\.2\/talos\.efi/,
+      mentions('http://10.0.0.2/talos.efi'),
     ],
-    ['it has an address but does not respond yet', [{ address: '10.0.0.9' }], /has address 10\.0\.0\.9/],
+    ['it has an address but does not respond yet', [{ address: '10.0.0.9' }], mentions('10.0.0.9')],
     ['reading its address failed', [{ address: '10.0.0.200' }], /configured by others/],
-    ['two machines match the entry', [answered, answered], /held: another machine .* same UUID .*; give cp-1 a mac/],
+    ['two machines match the entry', [answered, answered], mentions('52:54:00:00:00:01', 'UUID', 'cp-1')],
   ])('waits and reports why when %s', async (_what, seen, reason) => {
     expect(await discover(...seen)).toMatchObject({ kind: 'blocked', reason: expect.stringMatching(reason) as string });
   });
@@ -127,29 +126,23 @@ describe('discoveryPlan', () => {
     const verdict = await discover({ talos: talos('maintenance', disk('sda', { transport: 'sata' })) });
     expect(verdict).toMatchObject({
       kind: 'blocked',
-      reason: expect.stringMatching(/\(transport nvme\) matches no disk\..*\n +\/dev\/sda/) as string,
+      reason: mentioning('transport nvme', 'sata', '/dev/sda'),
     });
   });
 
   it('blocks a machine with an existing Talos install, unless its own install is in progress', async () => {
     const leftover = { talos: { ...talos('maintenance', disk('nvme0n1')), systemDisk: 'nvme0n1' } };
-    const reason = expect.stringMatching(
-      /existing Talos install on \/dev\/nvme0n1.*rackwright wipe cp-1 RACKFILE/,
-    ) as string;
+    const reason = mentioning('/dev/nvme0n1', 'rackwright wipe cp-1 RACKFILE');
     expect(await discover(leftover)).toMatchObject({ kind: 'blocked', reason });
     expect(await discoverWith({ isInProgress: true }, leftover)).toEqual({ kind: 'done' });
   });
 
   it.each<[string, Disk[], RegExp]>([
-    [
-      'two disks',
-      [disk('nvme0n1'), disk('nvme1n1')],
-      /matches 2 disks of cp-1.*serial or wwid:\n.*S-nvme0n1.*\n.*S-nvme1n1/s,
-    ],
+    ['two disks', [disk('nvme0n1'), disk('nvme1n1')], mentions(2, 'cp-1', 'S-nvme0n1', 'S-nvme1n1')],
     [
       'a disk without a unique id',
       [disk('nvme0n1', { serial: 'S' }), disk('sda', { serial: 'S', transport: 'sata' })],
-      /no unique serial or WWID/,
+      mentions('WWID'),
     ],
   ])('rejects a selector that matches %s, with its location', async (_what, disks, message) => {
     await expect(discover({ talos: talos('maintenance', ...disks) })).rejects.toMatchObject({

@@ -3,6 +3,7 @@ import { Fault } from '../../core/fault.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
 import { type Disk, type Machine, machineIdOf } from '../../core/machines/machine.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { recordedDisks } from '../../test/recorded/recorded-disks.ts';
 import { parseRackFile } from '../file/parse-rack-file.ts';
 import { resolveDisk } from '../machines/matching/resolve-disk.ts';
@@ -90,8 +91,8 @@ describe('renderStarter', () => {
 
   it('lists several disks with their contents and is invalid until one is chosen', () => {
     const text = starter(machine(1, disk('a', { signatures: ['zfs'] }), disk('b')));
-    expect(text).toContain('serial: "S-a"   is /dev/a 480 GB serial S-a (zfs)');
-    expect(text).toContain('/dev/b 480 GB serial S-b (nothing recognised)');
+    expect(text).toMatch(mentions('serial: "S-a"', '/dev/a', '480 GB', 'S-a', 'zfs'));
+    expect(text).toMatch(mentions('/dev/b', '480 GB', 'S-b'));
     expect(problemsOf(filled(text))).toEqual(['machines[0].disk']);
   });
 
@@ -103,7 +104,7 @@ describe('renderStarter', () => {
       return [path, found.kind === 'one' && found.disk.path];
     });
     expect(offered).toEqual(['nvme0n1', 'sda', 'sdb', 'sdc', 'vda'].map((name) => [`/dev/${name}`, `/dev/${name}`]));
-    expect(text).toMatch(/no unique selector for \/dev\/sdd/);
+    expect(text).toMatch(/#.*\/dev\/sdd/);
   });
 
   it('omits disks that cannot be installed on, and notes disks without a unique id', () => {
@@ -122,7 +123,7 @@ describe('renderStarter', () => {
   });
 
   it('explains the next step if no machine was discovered', () => {
-    expect(starter()).toContain('No machine has been discovered yet');
+    expect(starter()).toMatch(mentions('rackwright discover'));
     expect(problemsOf(filled(starter()).replace('subnet: CHANGE-ME', 'subnet: 10.0.0.0/24'))).toEqual([
       'machines',
       'machines',

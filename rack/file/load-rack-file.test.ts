@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 
 import { loadRackFile } from './load-rack-file.ts';
 
@@ -49,45 +50,50 @@ describe('loadRackFile', () => {
     const fault = await refusalOf(rack());
     expect(fault).toMatchObject({ code: 'installer/rack-file-invalid', exitCode: 4 });
     expect(fault.places).toEqual([{ file: 'rack.yaml', path: 'patches.all[0].file', line: 17, column: 7 }]);
-    expect(fault.message).toContain('file all.yaml not found');
+    expect(fault.message).toMatch(mentions('all.yaml'));
   });
 
   it.each<[string, string, { path: string; line: number; column: number; says: RegExp }]>([
     [
       'an unknown key',
       'machine:\n  kubelets: {}\n',
-      { path: 'machine.kubelets', line: 2, column: 3, says: /machine\.kubelets: main: is unknown to Talos v1\.13/ },
+      { path: 'machine.kubelets', line: 2, column: 3, says: mentions('machine.kubelets', 'v1.13') },
     ],
     [
       'a value that Talos would reject after the merge',
       'machine:\n  features:\n    nodeAddressSortAlgorithm: v9\n',
-      { path: 'machine.features.nodeAddressSortAlgorithm', line: 3, column: 5, says: /must be v1 or v2/ },
+      { path: 'machine.features.nodeAddressSortAlgorithm', line: 3, column: 5, says: mentions('v1', 'v2') },
     ],
-    ['invalid YAML', 'machine: [\n', { path: '', line: 2, column: 1, says: /is not valid YAML/ }],
+    ['invalid YAML', 'machine: [\n', { path: '', line: 2, column: 1, says: mentions('YAML') }],
     [
       'a different install disk',
       'machine:\n  install:\n    disk: /dev/sda\n',
-      { path: 'machine.install.disk', line: 3, column: 5, says: /must not change the install disk/ },
+      { path: 'machine.install.disk', line: 3, column: 5, says: mentions('machine.install.disk') },
     ],
     [
       'a deletion of the disk selector',
       'machine:\n  install:\n    diskSelector:\n      $patch: delete\n',
-      { path: 'machine.install.diskSelector.serial', line: 3, column: 5, says: /must not change the install disk/ },
+      {
+        path: 'machine.install.diskSelector.serial',
+        line: 3,
+        column: 5,
+        says: mentions('machine.install.diskSelector'),
+      },
     ],
     [
       'a different endpoint',
       'cluster:\n  controlPlane:\n    endpoint: https://elsewhere:6443\n',
-      { path: 'cluster.controlPlane.endpoint', line: 3, column: 5, says: /must not change the cluster endpoint/ },
+      { path: 'cluster.controlPlane.endpoint', line: 3, column: 5, says: mentions('network.endpoint') },
     ],
     [
       'a cluster secret',
       'cluster:\n  token: mine\n',
-      { path: 'cluster.token', line: 2, column: 3, says: /must not change the cluster secrets/ },
+      { path: 'cluster.token', line: 2, column: 3, says: mentions('rackwright secrets import') },
     ],
     [
       'a different hostname',
       'apiVersion: v1alpha1\nkind: HostnameConfig\nhostname: mine\n',
-      { path: 'hostname', line: 3, column: 1, says: /must not change the hostname/ },
+      { path: 'hostname', line: 3, column: 1, says: mentions('network.domain') },
     ],
   ])('rejects a patch with %s and locates it in the patch file', async (_what, patch, { says: message, ...place }) => {
     const fault = await refusalOf(rack(), { '/rack/all.yaml': patch });
@@ -128,7 +134,7 @@ describe('loadRackFile', () => {
     await expect(load(rack({ talos }), { '/rack/all.yaml': good })).resolves.toBeDefined();
     const bad = '- op: replace\n  path: /machine/install/image\n  value: mine\n';
     const fault = await refusalOf(rack({ talos }), { '/rack/all.yaml': bad });
-    expect(fault.message).toMatch(/must not change the installer/);
+    expect(fault.message).toMatch(mentions('machine.install.image', 'talos.installer'));
   });
 
   it('never quotes a value from a patch', async () => {
@@ -139,13 +145,9 @@ describe('loadRackFile', () => {
   });
 
   it.each([
-    ['not an expression', 'machine.memoryGB >', /not a valid CEL expression: .* at character/],
-    [
-      'based on an unknown fact',
-      'machine.memory > 1.0',
-      /No such key: memory at character 9; available machine facts: uuid, macs/,
-    ],
-    ['not boolean', 'machine.uuid', /evaluates to string; allowed: a boolean expression/],
+    ['not an expression', 'machine.memoryGB >', mentions('CEL', 'EOF', 19)],
+    ['based on an unknown fact', 'machine.memory > 1.0', mentions('No such key: memory', 9, 'uuid, macs')],
+    ['not boolean', 'machine.uuid', mentions('classes.big.selector', 'string')],
   ])('rejects and locates a selector that is %s', async (_what, selector, message) => {
     const big = `{ role: worker, disk: { serial: X }, selector: ${selector}, count: 2, addresses: 10.0.0.50-10.0.0.59 }`;
     const fault = await refusalOf(`${rack({ all: '    - inline: { machine: {} }\n' })}classes:\n  big: ${big}\n`);
@@ -167,7 +169,7 @@ describe('loadRackFile', () => {
     it('are rejected, with their location, if a kind is not allowed in maintenance mode', async () => {
       const fault = await refusalOf(withKey('{ file: more.yaml }'), { '/rack/more.yaml': `${logs}---\n${volume}` });
       expect(fault.places).toEqual([{ file: 'more.yaml', path: '', line: 6, column: 1 }]);
-      expect(fault.message).toMatch(/UserVolumeConfig data is not allowed in maintenance mode; allowed: /);
+      expect(fault.message).toMatch(mentions('UserVolumeConfig data', 'BondConfig'));
     });
 
     it('are rejected if two entries for one machine contain the same document', async () => {
@@ -177,9 +179,7 @@ describe('loadRackFile', () => {
         `    disk: { serial: S1 }\n${own}`,
       );
       const fault = await refusalOf(text, { '/rack/logs.yaml': logs });
-      expect(fault.message).toMatch(
-        /machines\[0\]: its combined maintenance config is invalid: KmsgLogConfig logs is defined twice/,
-      );
+      expect(fault.message).toMatch(mentions('machines[0]', 'KmsgLogConfig logs'));
     });
 
     it('report a missing file by name', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { badRackFiles, rack, withClass } from './bad-rack-files.fixture.ts';
 import { parseRackFile } from './parse-rack-file.ts';
 
@@ -36,9 +37,15 @@ describe('parseRackFile', () => {
       const fault = refusalOf(spoilt);
       expect(fault.exitCode).toBe(4);
       expect(fault.places[0]).toMatchObject({ file: 'rack.yaml', path: expected.path, line: expected.line });
-      expect(fault.message).toMatch(expected.says);
+      const problems = fault.message.slice(fault.message.indexOf('\n')).replaceAll(/rack\.yaml:\S+/g, '');
+      for (const value of expected.names) expect(problems).toMatch(mentions(value));
     },
   );
+
+  it('describes these problems as in the golden output', async () => {
+    const messages = badRackFiles.map(([what, spoil]) => `# ${what}\n${refusalOf(spoil(rack)).message}\n`);
+    await expect(messages.join('\n')).toMatchFileSnapshot('../../test/golden/rack-file-problems.txt');
+  });
 
   it('applies class settings to machines and lets machines override them', () => {
     const ofClass =

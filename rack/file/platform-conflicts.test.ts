@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkPatches } from '../../talos/index.ts';
 import { rackText } from '../../test/catalog/rack-text.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { loadRackFile } from './load-rack-file.ts';
 
 const load = async (keys: object) => {
@@ -28,14 +29,14 @@ describe('components that the platform installs instead of Talos', () => {
   );
 
   it.each([
-    ['v1.13.9', { cluster: { network: { cni: { name: 'flannel' } } } }, /enables the Talos CNI/],
-    ['v1.13.9', proxy, /enables kube-proxy/],
+    ['v1.13.9', { cluster: { network: { cni: { name: 'flannel' } } } }, mentions('platform', 'CNI')],
+    ['v1.13.9', proxy, mentions('platform', 'kube-proxy')],
     [
       'v1.14.5',
       { apiVersion: 'v1alpha1', kind: 'KubeFlannelCNIConfig', backendType: 'vxlan', backendPort: 4789 },
-      /enables the Talos CNI/,
+      mentions('platform', 'CNI'),
     ],
-    ['v1.14.5', { apiVersion: 'v1alpha1', kind: 'KubeProxyConfig', enabled: true }, /enables kube-proxy/],
+    ['v1.14.5', { apiVersion: 'v1alpha1', kind: 'KubeProxyConfig', enabled: true }, mentions('platform', 'kube-proxy')],
   ])('cannot be re-enabled by a patch on Talos %s: %j', async (version, patch, message) => {
     await expect(load(patched(version, patch))).rejects.toThrow(message);
   });
@@ -67,6 +68,6 @@ describe('custom containerd settings together with KubeVirt', () => {
     ['without the settings that KubeVirt needs', 'a = 1', 'all'],
     ['as a second file, which would stop Talos from booting', needed, 'controlplane'],
   ])('are rejected %s', async (_, content, layer) => {
-    await expect(load(own(content, layer))).rejects.toThrow(`under patches.all, with ${needed}`);
+    await expect(load(own(content, layer))).rejects.toThrow(mentions('patches.all', needed));
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { yamlLimits } from '../../talos/index.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { loadFromMemory, refusalOf, smallRack, worker } from './memory-rack.fixture.ts';
 import { renderConfigs } from './render-configs.ts';
 
@@ -33,18 +34,22 @@ describe('spellings', () => {
   });
 
   it.each([
-    ['v1.34.1', '1.34', /must be a release such as v1\.34\.1/],
-    ['10.0.0.11', '10.0.0.11/16', /prefix length/],
-    ['10.0.0.11', '10.0.0.011', /leading zeros/],
-    ['serial: S1', 'minSizeGB: 480G', /full unit/],
-    ['v1.13.9', 'v1.13.9, installer: "r.example/i:v1.12.0"', /the tag is talos\.version; allowed: r\.example\/i/],
-    ['name: lab', 'name: lab\nclasses: { big: { rol: worker } }', /allowed here: role, disk/],
-    ['name: lab', 'name: lab\nclasses: { Big_One: {} }', /not a valid name: must be a DNS label/],
-    ['OCIRepository', 'Bucket', /allowed: OCIRepository, GitRepository/],
-    ['S1', '*S1', /rack\.yaml:14:\d+: has an alias without an anchor/],
-    ['name: lab', 'name: lab\nname: other', /defines the key name twice/],
-    ['name: lab', 'name: lab\ncluster: { podSubnet: 10.244.0.0/25 }', /too small.*allowed: \/8 to \/24/],
-    ['name: lab', 'name: lab\ncluster: { serviceSubnet: 10.96.0.0/29 }', /too small; allowed/],
+    ['v1.34.1', '1.34', mentions('kubernetes.version', 'v1.34.1')],
+    ['10.0.0.11', '10.0.0.11/16', mentions('machines[0].address', 'IPv4')],
+    ['10.0.0.11', '10.0.0.011', mentions('machines[0].address', 'IPv4')],
+    ['serial: S1', 'minSizeGB: 480G', mentions('machines[0].disk.minSizeGB', '480GB')],
+    [
+      'v1.13.9',
+      'v1.13.9, installer: "r.example/i:v1.12.0"',
+      mentions('talos.installer', 'talos.version', 'r.example/i'),
+    ],
+    ['name: lab', 'name: lab\nclasses: { big: { rol: worker } }', mentions('classes.big.rol', 'role, disk')],
+    ['name: lab', 'name: lab\nclasses: { Big_One: {} }', mentions('classes.Big_One', 'DNS')],
+    ['OCIRepository', 'Bucket', mentions('flux.source.kind', 'OCIRepository, GitRepository')],
+    ['S1', '*S1', mentions('rack.yaml:14', '&name')],
+    ['name: lab', 'name: lab\nname: other', mentions('rack.yaml:4:1', 'name')],
+    ['name: lab', 'name: lab\ncluster: { podSubnet: 10.244.0.0/25 }', mentions('cluster.podSubnet', '/8', '/24')],
+    ['name: lab', 'name: lab\ncluster: { serviceSubnet: 10.96.0.0/29 }', mentions('cluster.serviceSubnet', '/28')],
   ])('in place of %j, refuses %j and names the cause', async (old, written, says) => {
     const fault = await refusalOf(smallRack.replace(old, written));
     expect(fault.exitCode).toBe(4);
@@ -91,9 +96,9 @@ describe('limits', () => {
   ).join('\n');
 
   it.each([
-    ['aliases', bomb, /expand to more than/],
-    ['depth', `machine: ${'['.repeat(100_000)}`, /levels deep/],
-    ['size', '#'.repeat(yamlLimits.bytes + 1), /larger than 8 MiB/],
+    ['aliases', bomb, mentions(yamlLimits.aliasedNodes)],
+    ['depth', `machine: ${'['.repeat(100_000)}`, mentions(yamlLimits.depth)],
+    ['size', '#'.repeat(yamlLimits.bytes + 1), mentions('8 MiB')],
   ])('on %s hold for the rack file and for a patch', async (_, text, says) => {
     for (const fault of [await refusalOf(text), await refusalOf(patched, { 'p.yaml': text })])
       expect(fault).toMatchObject({ exitCode: 4, message: expect.stringMatching(says) as string });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { platformLayers } from '../../cluster/index.ts';
 import { checkPatches, installerExtensions, kernelModules } from '../../talos/index.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { rack } from './bad-rack-files.fixture.ts';
 import { parseRackFile } from './parse-rack-file.ts';
 import { withPlatformPatches } from './platform/platform-patches.ts';
@@ -81,25 +82,29 @@ describe('storage pools in a rack file', () => {
   });
 
   it.each<[RegExp, ...Parameters<typeof parse>]>([
-    [/rack.yaml:21:.*storage\[0\]\.kind: unknown value; allowed: lvm-thin, lvm, zfs/, `{ kind: btrfs, ${disks} }`],
-    [/storage\[0\]\.disks\.modell: unknown key/, '{ disks: { modell: X } }'],
-    [/storage\[0\]\.disks: is missing/, '{ name: fast }'],
-    [/storage\[0\]\.serial: must be a single value/, '{ serial: [7] }'],
-    [/storage\[1\]: pool data is defined twice/, `{ serial: A }, { ${disks} }`],
-    [/machines\[1\].*lvm-thin here and zfs elsewhere/, `{ kind: zfs, ${disks} }`, '', { others: '{ serial: A }' }],
-    [/mirror: is not supported with lvm/, `{ kind: lvm, mirror: true, ${disks} }`],
-    [/mirror: requires the node agent/, both],
-    [/storage\.replicas: .*at most 2/, '{ serial: A }', 'storage: { replicas: 3 }'],
-    [/no address in storage\.network/, '{ serial: A }', 'storage: { network: 10.40.0.0/24 }'],
-    [/replicas: has no effect/, both, `${agent}storage: { driver: local, replicas: 2 }`],
+    [mentions('rack.yaml:21', 'storage[0].kind', 'lvm-thin, lvm, zfs'), `{ kind: btrfs, ${disks} }`],
+    [mentions('storage[0].disks.modell'), '{ disks: { modell: X } }'],
+    [mentions('storage[0].disks:'), '{ name: fast }'],
+    [mentions('storage[0].serial'), '{ serial: [7] }'],
+    [mentions('storage[1]:', 'data'), `{ serial: A }, { ${disks} }`],
+    [mentions('machines[1]', 'lvm-thin', 'zfs'), `{ kind: zfs, ${disks} }`, '', { others: '{ serial: A }' }],
+    [mentions('storage[0].mirror', 'lvm', 'lvm-thin'), `{ kind: lvm, mirror: true, ${disks} }`],
+    [mentions('storage[0].mirror', 'nodeAgent'), both],
+    [mentions('storage.replicas', 2), '{ serial: A }', 'storage: { replicas: 3 }'],
+    [mentions('machines[0]', 'storage.network', '10.40.0.0/24'), '{ serial: A }', 'storage: { network: 10.40.0.0/24 }'],
+    [mentions('storage.replicas', 'linstor'), both, `${agent}storage: { driver: local, replicas: 2 }`],
     [
-      /linstor under platform\.without[^]*local-lvm[^]*local-zfs/,
+      mentions('linstor', 'platform.without', 'local-lvm', 'local-zfs'),
       both,
       `${agent}storage: { driver: local }\nplatform: { profile: minimal }`,
     ],
-    [/node-agent has no image/, '{ serial: A }', 'platform: { profile: minimal, with: [node-agent] }'],
-    [/pool data, which no machine has/, `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
-  ])('are rejected with %s', (words, ...file) => {
+    [
+      mentions('platform.with', 'node-agent', 'nodeAgent'),
+      '{ serial: A }',
+      'platform: { profile: minimal, with: [node-agent] }',
+    ],
+    [mentions('platform:', 'data'), `{ name: fast, ${disks} }`, 'platform: { profile: minimal }'],
+  ])('are rejected at their key (%#)', (words, ...file) => {
     expect(() => parse(...file)).toThrow(words);
   });
 });

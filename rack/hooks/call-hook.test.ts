@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { runProgramFor } from '../../bin/adapters/host/run-program.ts';
 import { openHttp } from '../../bin/adapters/sockets/http/open-http.ts';
 import type { Hook } from '../../core/rack-spec/keys/hooks.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { callHook } from './call-hook.ts';
 
 const question = { hook: 'ops', when: 'before-machine', rack: 'lab', run: 'a1b2c3', machine: 'cp-1' } as const;
@@ -20,11 +21,8 @@ const call = (more: Partial<Hook>) =>
 describe('a program hook', () => {
   it.each([
     ['exit 0', { kind: 'pass' }],
-    ['echo not before six; exit 75', { kind: 'wait', reason: 'hook ops is not ready: not before six' }],
-    [
-      'cat; exit 1',
-      { kind: 'stop', fault: { message: `Hook ops rejected the operation: ${JSON.stringify(question)}` } },
-    ],
+    ['echo not before six; exit 75', { kind: 'wait', reason: mentioning('ops', 'not before six') }],
+    ['cat; exit 1', { kind: 'stop', fault: { message: mentioning('ops', JSON.stringify(question)) } }],
   ])('%s', async (script, answer) => {
     expect(await call({ program: ['sh', '-c', script] })).toMatchObject(answer);
   });
@@ -51,7 +49,7 @@ describe('an HTTP hook', () => {
     const at = (status: number) =>
       call({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/${status}` });
     expect(await at(204)).toEqual({ kind: 'pass' });
-    expect(await at(503)).toMatchObject({ kind: 'wait', reason: 'hook ops is not ready: cp-1 is busy' });
+    expect(await at(503)).toMatchObject({ kind: 'wait', reason: mentioning('ops', 'cp-1 is busy') });
     expect(await at(403)).toMatchObject({ kind: 'stop', fault: { code: 'rack/hook-refused' } });
   });
 });

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import type { HttpDownloadCall } from '../../core/ports.ts';
 import { minutes } from '../../core/values/millis.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { silenceAlerts } from './silence-alerts.ts';
 
@@ -46,8 +47,6 @@ it('keeps a short silence renewed for the duration of the run', async () => {
 
 it('warns and continues when Alertmanager is unreachable', async () => {
   const { told: events, end } = await silence(500);
-  expect(events).toMatchObject([
-    { type: 'plan.doubted', reason: expect.stringMatching(/^Alerts are not silenced/) as string },
-  ]);
+  expect(events).toMatchObject([{ type: 'plan.doubted', reason: mentioning('Alertmanager', 500) }]);
   await end();
 });

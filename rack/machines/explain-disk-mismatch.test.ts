@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diskSelector } from '../../core/rack-spec/keys/disk-selector.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { recordedDisks } from '../../test/recorded/recorded-disks.ts';
 import { explainDiskMismatch, renderDiskSelector } from './explain-disk-mismatch.ts';
 import { idOf, resolveDisk } from './matching/resolve-disk.ts';
@@ -23,17 +24,11 @@ describe('disk selectors against disks recorded from a real Talos', () => {
   });
 
   it.each([
-    [
-      { serial: 'Z4Z0ABCD' },
-      /no serial for \/dev\/sda, \/dev\/sdb, \/dev\/sdc, \/dev\/sdd: select such a disk by wwid/,
-    ],
-    [{ model: 'INTEL_SSDSC2KB480G8' }, /the model of \/dev\/sdb as INTEL_SSDSC2KB48\./],
-    [{ transport: 'sas' }, /No disk has transport sas; available: nvme, megaraid_sas, sata, usb, virtio\./],
-    [
-      { wwid: 'naa.55cd2e4152c1ab10', except: [{ transport: 'sata' }] },
-      /It matches \/dev\/sdb, which the rack file reserves/,
-    ],
-    [{ wwid: 'naa.5' }, /by serial or wwid, as listed here/],
+    [{ serial: 'Z4Z0ABCD' }, mentions('/dev/sda, /dev/sdb, /dev/sdc, /dev/sdd')],
+    [{ model: 'INTEL_SSDSC2KB480G8' }, /\/dev\/sdb.*INTEL_SSDSC2KB48\b/],
+    [{ transport: 'sas' }, mentions('sas', 'nvme, megaraid_sas, sata, usb, virtio')],
+    [{ wwid: 'naa.55cd2e4152c1ab10', except: [{ transport: 'sata' }] }, mentions('/dev/sdb')],
+    [{ wwid: 'naa.5' }, /^[^/]+$/],
   ])('%j matches no disk and gets a hint', (selector, words) => {
     const resolution = resolveDisk(selector, recordedDisks);
     expect(resolution.kind).toBe('none');

@@ -3,6 +3,7 @@ import { Journal } from '../../core/journal/journal.ts';
 import type { Memory } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { checkSettings, settingsAfter, settingsOf } from './check-settings.ts';
 import { rackMemory } from './rack-memory.ts';
@@ -63,39 +64,35 @@ describe('checkSettings', () => {
     expect(() => checkSettings(spec(change), memory)).not.toThrow();
   });
 
-  it.each<[string, object, string]>([
-    ['the VIP', { network: { interface: 'eno1', vip: '10.0.0.8' } }, 'network.vip changed from 10.0.0.9 to 10.0.0.8'],
-    ['the CNI', { cluster: { cni: 'flannel' } }, 'cluster.cni changed from none to flannel'],
+  it.each<[string, object, RegExp]>([
+    ['the VIP', { network: { interface: 'eno1', vip: '10.0.0.8' } }, mentions('network.vip', '10.0.0.9', '10.0.0.8')],
+    ['the CNI', { cluster: { cni: 'flannel' } }, mentions('cluster.cni', 'none', 'flannel')],
     [
       'the role of an installed machine',
       { machines: [machine('a', { role: 'controlplane' }), machine('bb')] },
-      'machines.a.role changed from worker to controlplane',
+      mentions('machines.a.role', 'worker', 'controlplane'),
     ],
     [
       'the network of an installed machine',
       { machines: [machine('a', { network: { mtu: 9000 } }), machine('bb')] },
-      'machines.a.network changed from unset to {"mtu":9000}',
+      mentions('machines.a.network', '{"mtu":9000}'),
     ],
     [
       'the name of an installed machine',
       { machines: [machine('z'), machine('bb')] },
-      'machines.a.role changed from worker to unset',
+      mentions('machines.a.role', 'worker'),
     ],
     [
       'the mirrors',
       { registries: { mirrors: { '*': { endpoints: ['http://m'] } } } },
-      'registries changed from unset to {',
+      mentions('registries', '{"mirrors"'),
     ],
-    [
-      'a patch for all machines',
-      { patches: { all: patch('x: 1') } },
-      'machines.a.patches.all changed from none to 1 with digest',
-    ],
-    ['a role patch', { patches: { worker: patch('x: 1') } }, 'machines.a.patches.role changed from none'],
+    ['a patch for all machines', { patches: { all: patch('x: 1') } }, mentions('machines.a.patches.all', 1)],
+    ['a role patch', { patches: { worker: patch('x: 1') } }, mentions('machines.a.patches.role', 1)],
     [
       'a patch of an installed machine',
       { machines: [machine('a', { patches: patch('x: 1') }), machine('bb')] },
-      'machines.a.patches.machine changed from none',
+      mentions('machines.a.patches.machine', 1),
     ],
   ])('rejects a run when %s changed', async (_what, change, words) => {
     const memory = await memoryWhere('a');
@@ -112,7 +109,7 @@ describe('checkSettings', () => {
     expect(JSON.stringify(before)).not.toContain('hunter2');
     const memory = await memoryOf(before, 'a');
     const changed = spec({ patches: { all: patch('machine: { env: { TOKEN: hunter3 } }') } });
-    expect(() => checkSettings(changed, memory)).toThrow(/machines\.a\.patches\.all changed from 1 with digest/);
+    expect(() => checkSettings(changed, memory)).toThrow(mentions('machines.a.patches.all', 1, 1));
   });
 
   it('ignores patches for a journal that predates patch digests', async () => {

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { compactEntries } from '../../core/journal/compact-journal.ts';
 import type { JournalRecord } from '../../core/journal/journal.ts';
 import { hashEntry } from '../../core/journal/journal-entry.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { frozenMachines } from './frozen-machines.ts';
 import { describeRemoval, macsToHold, removedFinder, removedMachines } from './removed-machines.ts';
 
@@ -21,7 +22,7 @@ describe('removedMachines', () => {
     const find = removedFinder({ entries });
     expect([find(['mac-22'])?.name, find(['mac-9'])]).toEqual(['cp-2', undefined]);
     expect(describeRemoval(find(['mac-2'])!)).toMatch(
-      /removed from the cluster as cp-2 .* rackwright node release cp-2 RACKFILE --mac mac-2 --reason WHY$/,
+      mentions('rackwright node release cp-2 RACKFILE --mac mac-2 --reason WHY'),
     );
   });
 
@@ -52,7 +53,7 @@ describe('removedMachines', () => {
 
   it('prints the release command, without --mac while the name is unambiguous', () => {
     const [one] = removedMachines(entriesOf(removed));
-    expect(describeRemoval(one!)).toMatch(/, then rackwright node release cp-2 RACKFILE --reason WHY$/);
+    expect(describeRemoval(one!)).toMatch(mentions('rackwright node release cp-2 RACKFILE --reason WHY'));
   });
 
   it('preserves removed and frozen machines across journal compaction', () => {

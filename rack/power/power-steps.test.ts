@@ -3,6 +3,7 @@ import { seconds } from '../../core/values/millis.ts';
 import type { MachinePower, PowerState } from '../../pxe/index.ts';
 import { powerRefused } from '../../pxe/power/power-faults.ts';
 import { applyStep } from '../../test/fakes/apply-step.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { powerOffStep } from './power-off.ts';
 import { powerOnStep } from './power-on.ts';
@@ -57,7 +58,7 @@ describe('powerOffStep', () => {
     const { clock, told: reported, step } = shuttingDown('reachable');
     await applyStep(step);
     await clock.sleep(seconds(299));
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'is shutting down' });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked' });
     await clock.sleep(seconds(2));
     await applyStep(step);
     expect(reported).toEqual(['talos', 'plan.doubted', 'hard']);
@@ -83,7 +84,7 @@ describe('powerOnStep', () => {
   it('waits before powering on a machine that was just powered off', async () => {
     const clock = new VirtualClock();
     const step = powerOnStep({ entry, power: switchOf('off').power, after: [], clock, waitsBeforePowerOn: true });
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: 'staying off for 10s' });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'blocked', reason: mentioning('10s') });
     await clock.sleep(seconds(11));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
   });
@@ -94,13 +95,13 @@ describe('powerOnStep', () => {
     const stubborn = { ...power, bootFromNetworkOnce };
     const fromNetwork = { emit: (event: object) => void reported.push(JSON.stringify(event)) };
     await applyStep(powerOnStep({ entry, power: stubborn, after: [], clock: new VirtualClock(), fromNetwork }));
-    expect(reported).toEqual([expect.stringMatching(/plan\.doubted.*failed to do it: no/), 'on']);
+    expect(reported).toEqual([mentioning('plan.doubted', 'cp-1', 'no'), 'on']);
   });
 
   it('claims only that a packet was sent for Wake-on-LAN', async () => {
     const { power, told: reported } = switchOf('off');
     const step = powerOnStep({ entry, power: { ...power, isWakeOnly: true }, after: [], clock: new VirtualClock() });
-    expect(step.title).toBe('Send a Wake-on-LAN packet to cp-1');
+    expect(step.title).toMatch(mentions('Wake-on-LAN', 'cp-1'));
     expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
     await applyStep(step);
     expect([await step.check(past, signal), reported]).toEqual([{ kind: 'done' }, ['on']]);

@@ -5,6 +5,7 @@ import type { Disk } from '../../core/machines/machine.ts';
 import type { PlannedMachine, PlanView } from '../../core/plan/plan-view.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import type { DiskId } from '../machines/matching/resolve-disk.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
@@ -72,9 +73,7 @@ describe('approvePlan', () => {
 
   it('names the irreversible action when no disk is wiped', async () => {
     const { approval } = await desk({ yes: true });
-    await expect(requestApproval(view, ['cp-1'], approval, 'gives up')).rejects.toThrow(
-      'The plan was not approved: it gives up cp-1',
-    );
+    await expect(requestApproval(view, ['cp-1'], approval, 'gives up')).rejects.toThrow(mentions('gives up', 'cp-1'));
   });
 
   it('does not accept the rack name as confirmation for giving up a machine', async () => {
@@ -145,7 +144,7 @@ describe('approvePlan', () => {
     expect(prompts).toHaveLength(1);
     await approve(new Map(), shows('Y'));
     expect(prompts).toHaveLength(2);
-    expect(reported).toEqual([expect.stringMatching(/^cp-1 presented a different certificate/)]);
+    expect(reported).toEqual([mentioning('cp-1', 'Talos')]);
   });
 
   it('prompts without a warning for the certificate of a machine that replaces an installed one', async () => {
@@ -179,7 +178,7 @@ describe('approvePlan', () => {
     await clock.sleep(minutes(1));
     await approve(blank);
     expect(prompts).toEqual([[], []]);
-    expect(reported).toEqual([expect.stringMatching(/^The disks of cp-1 were approved more than a day ago/)]);
+    expect(reported).toEqual([expect.stringMatching(/^(?!.*Talos).*cp-1/)]);
     await approve(blank);
     expect(prompts).toHaveLength(2);
   });

@@ -10,6 +10,7 @@ import { labMachines } from '../../simulator/lab-scenario.fixture.ts';
 import { type SimRack, startRack } from '../../simulator/sim-rack.ts';
 import { scaledClock } from '../../simulator/time/scaled-clock.ts';
 import { shareTime } from '../../simulator/time/shared-time.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { parseRackFile } from '../file/parse-rack-file.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import type { RackOptions } from './open-rack.ts';
@@ -116,12 +117,10 @@ describe('completeRackFile', () => {
       expect.objectContaining({
         type: 'step.waiting',
         step: 'choose/workers',
-        reason: 'found 0 of 2 machines',
+        reason: mentioning(0, 2),
       }),
     );
-    expect(events).toContainEqual(
-      expect.objectContaining({ reason: '2 machines match; selecting once no new machine has appeared for 2m00s' }),
-    );
+    expect(events).toContainEqual(expect.objectContaining({ reason: mentioning(2, '2m00s') }));
   });
 
   it('times out even while the classes are settling', async () => {
@@ -130,11 +129,11 @@ describe('completeRackFile', () => {
     let late = 0;
     const clock = { ...scaledClock(world.clock, 1), monotonic: () => millis(world.clock.monotonic() + late) };
     const emit = (event: Event) => {
-      if (event.type === 'step.waiting' && event.reason.startsWith('2 machines match; selecting')) late = minutes(30);
+      if (event.type === 'step.waiting' && event.reason.includes('2m00s')) late = minutes(30);
     };
     await expect(completeRackFile({ ...options(), emit }, { ...world, clock }, minutes(30))).rejects.toMatchObject({
       code: 'installer/class-unfilled',
-      message: expect.stringContaining('2 machines match; selecting once no new machine has appeared') as string,
+      message: mentioning(2, '2m00s'),
     });
   });
 
@@ -142,7 +141,7 @@ describe('completeRackFile', () => {
     await expect(completeRackFile(options(), world, seconds(1))).rejects.toMatchObject({
       code: 'installer/class-unfilled',
       exitCode: 6,
-      message: expect.stringContaining('found 0 of 2 machines') as string,
+      message: mentioning(0, 2),
     });
     leaving.abort();
     expect(await completeRackFile(options(), world, minutes(30))).toBe('interrupted');

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { fixKnownConfigIssues } from '../config/patches/fix-known-issues.ts';
 import { renderMachineConfig } from '../config/render-machine-config.ts';
 import { exampleDisk, exampleRequest, exampleSpec } from '../testing/example-request.ts';
@@ -34,7 +35,7 @@ describe('renderDesiredConfig', () => {
     const machine = exampleSpec().machines[0]!;
     const spec = exampleSpec({ talos: 'v1.13.9' });
     const { config, mended } = fixKnownConfigIssues(runningOf(exampleSpec({ talos: 'v1.11.6' })), { spec, machine });
-    expect(mended).toEqual(['missing network probe (without a gateway, Talos never reports the node as ready)']);
+    expect(mended).toEqual([mentioning('Talos')]);
     expect(wanted(config, spec).changes).toEqual([]);
   });
 

@@ -246,7 +246,7 @@ describe('connectTalos', () => {
     const waiting = connectTalos({ address: '127.0.0.1', port: unresponsive.port });
     await expect(waiting.version({ deadline: millis(1) })).rejects.toMatchObject({
       code: 'talos/unreachable',
-      message: expect.stringContaining('no answer in time') as string,
+      isTimeout: true,
     });
     waiting.close();
     unresponsive.close();
@@ -279,7 +279,7 @@ describe('connectTalos', () => {
       waiting.close();
       unresponsive.close();
     });
-    const late = { code: 'talos/unreachable', message: expect.stringContaining('no answer in time') as string };
+    const late = { code: 'talos/unreachable', isTimeout: true };
 
     it('fails if it stalls midway', async () => {
       const pieces = waiting.readFile('/x', { deadline: millis(100) });

@@ -2,6 +2,7 @@ import { create, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { EventSchema, MachineStatusEventSchema, SequenceEventSchema } from '../gen/machine/event_pb.ts';
 import { decodeEvent } from './talos-event.ts';
 
@@ -56,7 +57,7 @@ describe('decodeEvent', () => {
   it('reports the number of an unknown action', () => {
     const value = toBinary(SequenceEventSchema, create(SequenceEventSchema, { action: 77 as never }));
     expect(() => decodeEvent(event('talos/runtime/machine.SequenceEvent', value), about)).toThrow(
-      'unknown enum value 77 (expected one of NOOP, START, STOP)',
+      mentions(77, 'NOOP, START, STOP'),
     );
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { checkMaintenanceConfig, renderMaintenanceConfig } from './maintenance-config.ts';
 
 const logs = { apiVersion: 'v1alpha1', kind: 'KmsgLogConfig', name: 'console', url: 'udp://10.0.0.2:5514' };
@@ -14,28 +15,28 @@ describe('maintenance config', () => {
   });
 
   it.each([
-    ['the main document', 'machine:\n  install: { disk: /dev/sda }\n', /^main:1 would install Talos/],
-    ['an empty main document', 'version: v1alpha1\nmachine: {}\n', /^main:1 would install Talos/],
+    ['the main document', 'machine:\n  install: { disk: /dev/sda }\n', mentions('main:1', 'Talos')],
+    ['an empty main document', 'version: v1alpha1\nmachine: {}\n', mentions('main:1', 'Talos')],
     [
       'a volume',
       'apiVersion: v1alpha1\nkind: UserVolumeConfig\nname: data\n',
-      /^UserVolumeConfig data:1 is not allowed/,
+      mentions('UserVolumeConfig data:1', 'BondConfig'),
     ],
     [
       'a SideroLink connection',
       'apiVersion: v1alpha1\nkind: SideroLinkConfig\napiUrl: x\n',
-      /^SideroLinkConfig:1 is not allowed/,
+      mentions('SideroLinkConfig:1', 'BondConfig'),
     ],
-    ['an unknown kind', 'apiVersion: v1alpha1\nkind: InstallNowConfig\n', /^InstallNowConfig:1 is not allowed/],
-    ['an unknown key', `${vlan}colour: red\n`, /^VLANConfig eno1.40:6 is unknown to Talos v1.13/],
-    ['a duplicate document', `${vlan}---\n${vlan}`, /^VLANConfig eno1.40:\d is defined twice/],
-    ['a list instead of a document', '- a\n', /^main:1 is not a mapping/],
+    ['an unknown kind', 'apiVersion: v1alpha1\nkind: InstallNowConfig\n', mentions('InstallNowConfig:1', 'BondConfig')],
+    ['an unknown key', `${vlan}colour: red\n`, mentions('VLANConfig eno1.40:6', 'v1.13')],
+    ['a duplicate document', `${vlan}---\n${vlan}`, mentions('VLANConfig eno1.40:7')],
+    ['a list instead of a document', '- a\n', mentions('main:1')],
   ])('rejects %s', (_, text, says) => {
     expect(messageOf(text)).toEqual([expect.stringMatching(says)]);
   });
 
   it('rejects a kind from a later Talos version', () => {
-    expect(messageOf(vlan, 'v1.11.6')).toEqual([expect.stringMatching(/VLANConfig requires Talos v1.12/)]);
+    expect(messageOf(vlan, 'v1.11.6')).toEqual([mentioning('VLANConfig', 'v1.12')]);
     expect(messageOf(logs, 'v1.11.6')).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { configDocument } from './config-document.ts';
 
 describe('configDocument', () => {
@@ -15,7 +16,7 @@ describe('configDocument', () => {
     expect(() => configDocument('v1.13', 'SysctlConfig', { params: {} })).toThrow(
       expect.objectContaining({
         code: 'talos/document-too-new',
-        message: 'SysctlConfig is not supported by Talos v1.13: the kind requires v1.14',
+        message: mentioning('SysctlConfig', 'v1.13', 'v1.14'),
       }),
     );
   });
@@ -24,10 +25,10 @@ describe('configDocument', () => {
     const encryption = { provider: 'luks2' as const, keys: [{ slot: 0, tpm: { options: { pcrs: [7] } } }] };
     const fields = { name: 'data', volumeType: 'disk' as const, filesystem: { type: 'btrfs' as const }, encryption };
     expect(() => configDocument('v1.11', 'UserVolumeConfig', fields)).toThrow(
-      /: volumeType requires v1\.12, filesystem\.type=btrfs requires v1\.14, encryption\.keys\.tpm\.options requires v1\.12$/,
+      mentions('volumeType', 'v1.12', 'filesystem.type=btrfs', 'v1.14', 'encryption.keys.tpm.options', 'v1.12'),
     );
     expect(() => configDocument('v1.12', 'UserVolumeConfig', fields)).toThrow(
-      /: filesystem\.type=btrfs requires v1\.14$/,
+      /^(?!.*(volumeType|encryption)).*filesystem\.type=btrfs.*v1\.14/,
     );
     expect(configDocument('v1.14', 'UserVolumeConfig', fields)).toMatchObject(fields);
     const older = { ...fields, volumeType: undefined, filesystem: { type: 'xfs' as const } };
@@ -39,7 +40,7 @@ describe('configDocument', () => {
     expect(() => configDocument('v1.13', 'BondConfig', fields)).toThrow(
       expect.objectContaining({
         code: 'talos/document-malformed',
-        message: expect.stringMatching(/links: .*bondMode: .*the document: .*speed/) as string,
+        message: mentioning('links', 'bondMode', 'speed'),
       }),
     );
   });

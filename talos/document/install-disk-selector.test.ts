@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { installDiskExpression, installDiskSelector, parseInstallDiskExpression } from './install-disk-selector.ts';
 
 const disk = { name: 'sda', transport: 'sata' };
@@ -21,9 +22,9 @@ describe('installDiskSelector', () => {
   });
 
   it('rejects a disk without an identifier or without a transport', () => {
-    expect(() => selectorOf({})).toThrow(/node-1: .* disk sda.* neither a serial number nor a WWID/);
-    expect(() => selectorOf({ serial: '' })).toThrow(/neither/);
-    expect(() => selectorOf({ serial: 'S1', transport: '' })).toThrow(/no transport/);
+    expect(() => selectorOf({})).toThrow(mentions('node-1', 'sda', 'WWID'));
+    expect(() => selectorOf({ serial: '' })).toThrow(mentions('node-1', 'sda', 'WWID'));
+    expect(() => selectorOf({ serial: 'S1', transport: '' })).toThrow(/^(?!.*WWID).*node-1.*sda/);
   });
 });
 

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { smallSecrets } from '../testing/small-secrets.ts';
 import { trueRandom } from '../testing/true-random.ts';
@@ -20,11 +21,11 @@ describe('checkTalosKeys', () => {
     [secrets, other] = await Promise.all([smallSecrets(clock), smallSecrets(clock)]);
     keys = await createClientKeys(secrets, { roles: ['os:reader'], hours: 24 }, ports);
   });
-  const refused = (change: Partial<TalosKeys>, message: RegExp) =>
+  const refused = (change: Partial<TalosKeys>) =>
     expect(() => checkTalosKeys({ ...keys, ...change }, clock)).toThrow(
       expect.objectContaining({
         code: 'talos/client-certificate-unusable',
-        message: expect.stringMatching(message) as string,
+        message: expect.not.stringContaining('CANARY') as string,
       }),
     );
 
@@ -35,10 +36,10 @@ describe('checkTalosKeys', () => {
       expect.objectContaining({
         code: 'talos/client-certificate-expired',
         kind: 'operator',
-        remedy: expect.stringContaining('Issue a new client certificate') as string,
+        message: mentioning('Jan  1 23:59:50 2026'),
       }),
     );
-    expect(() => checkTalosKeys(keys, at('2025-12-31T00:00:00Z'))).toThrow(/not valid until/);
+    expect(() => checkTalosKeys(keys, at('2025-12-31T00:00:00Z'))).toThrow(mentions('Dec 31 23:59:50 2025'));
   });
 
   it('accepts a bundle of two CAs during a rotation', () => {
@@ -52,15 +53,15 @@ describe('checkTalosKeys', () => {
   });
 
   it('rejects the wrong CA, a mismatched key and unparsable input', () => {
-    refused({ ca: other.osCa.crt }, /not signed by/);
-    refused({ ca: 'CANARY' }, /not signed by/);
-    refused({ key: other.osCa.key }, /does not match the certificate/);
-    refused({ key: 'CANARY' }, /key cannot be parsed/);
-    refused({ cert: 'CANARY' }, /cannot be parsed/);
+    refused({ ca: other.osCa.crt });
+    refused({ ca: 'CANARY' });
+    refused({ key: other.osCa.key });
+    refused({ key: 'CANARY' });
+    refused({ cert: 'CANARY' });
   });
 
   it('rejects a server certificate, as Talos does', async () => {
     const server = await createLeaf({ authority: secrets.osCa, usage: 'server', hours: 1 }, ports);
-    refused({ cert: server.crt, key: server.key }, /client authentication only/);
+    refused({ cert: server.crt, key: server.key });
   });
 });

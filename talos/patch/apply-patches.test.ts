@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { Fault } from '../../core/fault.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { applyPatches, type PatchLayers } from './apply-patches.ts';
 
 const config = `version: v1alpha1
@@ -91,18 +92,18 @@ describe('applyPatches', () => {
   });
 
   it.each([
-    ['machine: {sysctls: {y: {$patch: delete}}}', 'machine.sysctls.y', 'lookup failed'],
+    ['machine: {sysctls: {y: {$patch: delete}}}', 'machine.sysctls.y', 'machine.sysctls.y'],
     [
       'machine: {network: {interfaces: [{interface: eth9, $patch: delete}]}}',
       'machine.network.interfaces',
-      'lookup failed',
+      'machine.network.interfaces',
     ],
-    ['$patch: delete\napiVersion: v1alpha1\nkind: NetworkRuleConfig\nname: web\n', '', 'lookup failed'],
-    ['$patch: delete\nmachine: {}\n', '', "can't delete the root"],
-    ['machine: {kubelets: {}}', 'machine.kubelets', 'unknown to Talos v1.13'],
-    ['apiVersion: v1alpha1\nkind: KubeProxyConfig\n', '', 'requires Talos v1.14'],
-    ['[{"op": "remove", "path": "/machine/type"}]', '', 'only for single-document configs'],
-    ['machine: {type: worker', '', 'is not valid YAML'],
+    ['$patch: delete\napiVersion: v1alpha1\nkind: NetworkRuleConfig\nname: web\n', '', 'NetworkRuleConfig web'],
+    ['$patch: delete\nmachine: {}\n', '', 'main'],
+    ['machine: {kubelets: {}}', 'machine.kubelets', 'v1.13'],
+    ['apiVersion: v1alpha1\nkind: KubeProxyConfig\n', '', 'v1.14'],
+    ['[{"op": "remove", "path": "/machine/type"}]', '', 'JSON'],
+    ['machine: {type: worker', '', 'YAML'],
   ])('rejects %j and reports the location', (text, path, message) => {
     const refusal = refusalOf(() => patch(text));
     expect(refusal).toMatchObject({ code: 'talos/patch-refused', places: [{ file: 'p0.yaml', path }] });
@@ -138,7 +139,9 @@ describe('applyPatches', () => {
   });
 
   it('rejects an unknown kind', () => {
-    expect(() => patch('apiVersion: v1alpha1\nkind: FutureConfig\nname: one\n')).toThrow(/is unknown to Talos/);
+    expect(() => patch('apiVersion: v1alpha1\nkind: FutureConfig\nname: one\n')).toThrow(
+      mentions('FutureConfig', 'v1.13'),
+    );
   });
 
   it('preserves the source text of scalars', () => {

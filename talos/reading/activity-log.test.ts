@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../test/fakes/mentions.ts';
 import { ActivityLog, renderBootActivity } from './activity-log.ts';
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -21,12 +22,12 @@ function hear(file: string, until?: string): ActivityLog {
 describe('kernel log of a machine', () => {
   it('reports the image being pulled, its start time and its progress', () => {
     const { now } = hear('failed-install.txt', '(34.53%)');
-    expect(renderBootActivity(now!)).toBe('pulling ghcr.io/siderolabs/installer:v1.13.9 since 06:48:44Z (30 %)');
+    expect(renderBootActivity(now!)).toMatch(mentions('ghcr.io/siderolabs/installer:v1.13.9', '06:48:44Z', 30));
   });
 
   it('keeps reporting the pull error during retries', () => {
     const { now } = hear('failed-install.txt', 'retrying error');
-    expect(now).toMatchObject({ what: 'pulling ghcr.io/siderolabs/installer:v1.13.9', since: '06:48:44Z' });
+    expect(now).toMatchObject({ what: mentioning('ghcr.io/siderolabs/installer:v1.13.9'), since: '06:48:44Z' });
     expect(now?.lastError).toMatch(/archive\/tar: invalid tar header$/);
   });
 
@@ -43,7 +44,7 @@ describe('kernel log of a machine', () => {
   it('distinguishes the etcd image from concurrent pulls', () => {
     const log = hear('etcd-image.txt', 'failed to resolve reference');
     expect(renderBootActivity(log.pullOf('/etcd:')!)).toMatch(
-      /^pulling registry\.k8s\.io\/etcd:v3\.6\.12 since 06:41:42Z; last error: .*connection reset by peer/,
+      mentions('registry.k8s.io/etcd:v3.6.12', '06:41:42Z', 'connection reset by peer'),
     );
   });
 

@@ -41,7 +41,7 @@ describe('an untrusted machine in maintenance mode', () => {
       call.on('drain', more);
       more();
     };
-    await expect(readFrom(endless)).rejects.toThrow(/exceeds the size limit/);
+    await expect(readFrom(endless)).rejects.toThrow(/Response message parsing error/);
     expect(sent).toBeLessThan(50_000);
   });
 
@@ -57,22 +57,22 @@ describe('an untrusted machine in maintenance mode', () => {
     server = await serveTalos({ authority, demandsClientCertificate: false, clock, state: { list: dripping } });
     const client = connectTalos({ address: '127.0.0.1', port: server.port });
     const options = { budget: new ResponseBudget(), deadline: millis(200) };
-    await expect(client.cosiList({ namespace: 'runtime', type: 'Disks.block.talos.dev' }, options)).rejects.toThrow(
-      /no answer in time/,
-    );
+    await expect(
+      client.cosiList({ namespace: 'runtime', type: 'Disks.block.talos.dev' }, options),
+    ).rejects.toMatchObject({ code: 'talos/unreachable', isTimeout: true });
     client.close();
   });
 
   it.each([
-    ['large', Array.from({ length: 20_000 }, (_, key) => `k${key}: 1`).join('\n'), /exceeds the size limit/],
-    ['deep', `a: ${'['.repeat(10_000)}`, /malformed/],
-    ['full of aliases', 'a: &a [1, 1]\nb: &b [*a, *a]\nc: [*b, *b]', /malformed/],
-    ['malformed', 'a: "', /malformed/],
-  ])('is rejected if one of its resources is %s', async (_, yaml, reason) => {
+    ['large', Array.from({ length: 20_000 }, (_, key) => `k${key}: 1`).join('\n'), 'talos/failed'],
+    ['deep', `a: ${'['.repeat(10_000)}`, 'talos/garbled'],
+    ['full of aliases', 'a: &a [1, 1]\nb: &b [*a, *a]\nc: [*b, *b]', 'talos/garbled'],
+    ['malformed', 'a: "', 'talos/garbled'],
+  ])('is rejected if one of its resources is %s', async (_, yaml, code) => {
     const list: List = (call) => {
       call.write(resource(yaml));
       call.end();
     };
-    await expect(readFrom(list)).rejects.toThrow(reason);
+    await expect(readFrom(list)).rejects.toMatchObject({ code });
   });
 });

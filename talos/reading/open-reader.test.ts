@@ -2,6 +2,7 @@ import { connect, createServer, type Server } from 'node:net';
 import { create } from '@bufbuild/protobuf';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { millis } from '../../core/values/millis.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { FileInfoSchema } from '../gen/machine/file_pb.ts';
 import { type CertificateAndKey, createCa } from '../keys/certificates/certificate.ts';
@@ -183,10 +184,10 @@ describe('openTalosReader', () => {
       image: { schematic: '0a1b', extensions: ['drbd'] },
       unknown: [
         { fact: 'firmwareMode', why: expect.stringContaining('List') as string },
-        { fact: 'memory', why: 'SMBIOS lists no memory modules' },
+        { fact: 'memory', why: mentioning('SMBIOS') },
         { fact: 'neighbours', why: expect.stringContaining('LLDP') as string },
-        { fact: 'processors', why: 'SMBIOS lists no processors' },
-        { fact: 'secureBoot', why: 'Talos reports no security state' },
+        { fact: 'processors', why: mentioning('SMBIOS') },
+        { fact: 'secureBoot', why: mentioning('Talos') },
       ],
     });
   });
@@ -265,7 +266,7 @@ describe('openTalosReader', () => {
       await serve({ resources: [...aMachine, security('selinuxState: x\n')] }),
     );
     expect(hardware).not.toHaveProperty('secureBoot');
-    expect(unknown).toContainEqual({ fact: 'secureBoot', why: 'Talos does not report it' });
+    expect(unknown).toContainEqual({ fact: 'secureBoot', why: mentioning('Talos') });
   });
 
   it.each(['Processors.hardware', 'MemoryModules.hardware', 'SecurityStates', 'BootedEntries'])(
@@ -354,7 +355,7 @@ describe('openTalosReader', () => {
     now = ports[1] ?? 0;
     await expect(reading.read(first, {})).rejects.toMatchObject({
       code: 'talos/unreachable',
-      message: expect.stringContaining('certificate changed') as string,
+      isTimeout: false,
     });
     reading.close();
   });
@@ -402,14 +403,14 @@ describe('openTalosReader', () => {
   });
 
   it.each([
-    ['is not an object', '- a list\n', 'the top level'],
-    ['has an invalid size', 'size: many\n', 'size'],
-    ['has a serial that is a number', 'serial: 123\n', 'serial'],
+    ['is not an object', '- a list\n', []],
+    ['has an invalid size', 'size: many\n', ['size']],
+    ['has a serial that is a number', 'serial: 123\n', ['serial']],
   ])('fails on a disk that %s, so that a selector cannot look unique', async (_, yaml, place) => {
     const target = await serve({ resources: [...aMachine, disk('sdz', yaml)] });
     await expect(observeTalos(target)).rejects.toMatchObject({
       code: 'talos/garbled',
-      message: expect.stringContaining(`Disks.block.talos.dev sdz at ${place}: `) as string,
+      message: mentioning('Disks.block.talos.dev sdz', ...place),
     });
   });
 
@@ -456,7 +457,7 @@ describe('openTalosReader', () => {
     const { port } = unresponsive.address() as { port: number };
     await expect(probeTalosMode({ address, port }, { deadline: millis(1) })).rejects.toMatchObject({
       code: 'talos/unreachable',
-      message: expect.stringContaining('no answer in time') as string,
+      isTimeout: true,
     });
     await expect(observeTalos({ address, port, signal: AbortSignal.abort() })).rejects.toMatchObject({
       code: 'talos/cancelled',

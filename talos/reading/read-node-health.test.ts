@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import type { CosiResource, ResourceKind } from '../client/resources/cosi-resource.ts';
 import { talosNotSupported } from '../wire/talos-faults.ts';
 import { readTalosNodeHealth } from './read-node-health.ts';
@@ -49,10 +50,10 @@ describe('readTalosNodeHealth', () => {
     });
     expect(staticPods).toEqual([
       { name: 'kube-system/etcd' },
-      { name: 'kube-system/api', problem: 'is not ready: probe failed' },
+      { name: 'kube-system/api', problem: mentioning('probe failed') },
       { name: 'kube-system/job' },
-      { name: 'kube-system/late', problem: 'is Pending' },
-      { name: 'kube-system/lost', problem: 'has not been started by the kubelet' },
+      { name: 'kube-system/late', problem: mentioning('Pending') },
+      { name: 'kube-system/lost', problem: mentioning('kubelet') },
     ]);
   });
 
@@ -65,7 +66,10 @@ describe('readTalosNodeHealth', () => {
       ],
     });
     expect(staticPods).toEqual([
-      { name: 'kube-system/api', problem: 'is Pending: ImagePullBackOff: Back-off pulling image "a/b:v1"' },
+      {
+        name: 'kube-system/api',
+        problem: mentioning('Pending', 'ImagePullBackOff', 'Back-off pulling image "a/b:v1"'),
+      },
     ]);
   });
 
@@ -75,14 +79,14 @@ describe('readTalosNodeHealth', () => {
       StaticPodStatuses: [resource('kube-system/etcd-backup-node-1', ready('True'))],
     });
     expect(staticPods).toEqual([
-      { name: 'kube-system/etcd', problem: 'has not been started by the kubelet' },
+      { name: 'kube-system/etcd', problem: mentioning('kubelet') },
       { name: 'kube-system/etcd-backup' },
     ]);
   });
 
   it('reports the image pull of a Preparing kubelet with its start time and last error', async () => {
     expect(await vitalsOf({}, 'Preparing')).toMatchObject({
-      kubeletPull: 'pulling ghcr.io/siderolabs/kubelet:v1.36.3 since 07:47:03Z; last error: no route to host',
+      kubeletPull: mentioning('ghcr.io/siderolabs/kubelet:v1.36.3', '07:47:03Z', 'no route to host'),
     });
     expect(await vitalsOf({})).not.toHaveProperty('kubeletPull');
   });
@@ -91,7 +95,7 @@ describe('readTalosNodeHealth', () => {
     const diagnosis = { message: 'two networks overlap', details: ['10.0.0.0/24', '10.0.0.0/16'] };
     const { diagnostics } = await vitalsOf({ Diagnostics: [resource('address-overlap', diagnosis)] });
     expect(diagnostics).toEqual([
-      'two networks overlap (10.0.0.0/24; 10.0.0.0/16), see talos.dev/diagnostic/address-overlap',
+      mentioning('two networks overlap', '10.0.0.0/24', '10.0.0.0/16', 'talos.dev/diagnostic/address-overlap'),
     ]);
   });
 

@@ -1,5 +1,6 @@
 import { status } from '@grpc/grpc-js';
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { faultOfGrpc } from './grpc-fault.ts';
 import { talosInvalidResponse } from './talos-faults.ts';
 
@@ -37,22 +38,25 @@ describe('faultOfGrpc', () => {
     expect(faultOfGrpc(error, { ...about, ended: 'signal' }).code).toBe('talos/cancelled');
     const late = faultOfGrpc(error, { ...about, ended: 'deadline' });
     expect(late).toMatchObject({ code: 'talos/unreachable', kind: 'environment' });
-    expect(late.message).toContain('no answer in time');
+    expect(late.isTimeout).toBe(true);
   });
 
   it('strips the grpc-js boilerplate from the reason', () => {
     const details = 'No connection established. Last error: Error: read ECONNRESET. Resolution note: ';
     const fault = faultOfGrpc({ code: status.UNAVAILABLE, details }, about);
-    expect(fault.message).toBe('The Talos API at 10.0.0.11:50000 did not answer Bootstrap: read ECONNRESET');
+    expect(fault.message).toMatch(/10\.0\.0\.11:50000.*Bootstrap.*read ECONNRESET/);
+    expect(fault.message).not.toMatch(/No connection established|Last error|Resolution note/);
   });
 
   it('reports that nothing changed only for read-only or refused calls', () => {
     const stateOf = (call: string, code = status.UNAVAILABLE) =>
       faultOfGrpc({ code, details: '' }, { at: 'x', call }).state;
-    expect(stateOf('Reset')).toContain('It is unknown whether Reset took effect');
-    expect(stateOf('Reset', status.FAILED_PRECONDITION)).toBe('Nothing was changed by this call.');
-    expect(stateOf('List')).toBe('Nothing was changed by this call.');
-    expect(talosInvalidResponse({ at: 'x', call: 'ApplyConfiguration', reason: '' }).state).toContain('is unknown');
+    expect(stateOf('Reset')).toMatch(mentions('Reset'));
+    expect(stateOf('Reset', status.FAILED_PRECONDITION)).toBe(stateOf('List'));
+    expect(stateOf('List')).not.toMatch(mentions('List'));
+    expect(talosInvalidResponse({ at: 'x', call: 'ApplyConfiguration', reason: '' }).state).toMatch(
+      mentions('ApplyConfiguration'),
+    );
   });
 
   it('redacts the reason before quoting it', () => {

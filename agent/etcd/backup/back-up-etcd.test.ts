@@ -7,6 +7,7 @@ import { nodeLargeFiles } from '../../../bin/adapters/files/large-files.ts';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { createAgeIdentity, type TalosClient } from '../../../talos/index.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { backUpEtcd } from './back-up-etcd.ts';
 import { pruneBackups, verifyBackups } from './list-backups.ts';
@@ -96,7 +97,7 @@ describe('backUpEtcd', () => {
     await nodeFiles.makeDirectory(folder, 0o700);
     await expect(take(membersOf({ 'cp-1': damaged }))).rejects.toMatchObject({
       code: 'cluster/etcd-snapshot-damaged',
-      message: expect.stringContaining('The etcd snapshot from cp-1') as string,
+      message: mentioning('cp-1'),
     });
     expect(await readdir(folder)).toEqual([]);
   });

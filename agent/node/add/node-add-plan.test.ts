@@ -6,6 +6,7 @@ import type { InstallDeps } from '../../../installer/plan/install-plan.ts';
 import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { etcdReadyPlan, nodeAddPlan } from './node-add-plan.ts';
 
@@ -93,6 +94,6 @@ describe('nodeAddPlan', () => {
 
   it('checks only the added nodes in Kubernetes, and none if nothing is added', () => {
     expect(registered()).toEqual([]);
-    expect(registered('cp-3')).toEqual([expect.stringMatching(/cp-3 to be registered/)]);
+    expect(registered('cp-3')).toEqual([mentioning('cp-3')]);
   });
 });

@@ -4,6 +4,7 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { healthySpec, observationOf } from '../../../installer/preflight/testing/healthy-rack.ts';
 import { matchesEntry } from '../../../rack/machines/matching/resolve-machines.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { confirmUnreachable } from './confirm-unreachable.ts';
 
@@ -72,7 +73,7 @@ describe('confirmUnreachable', () => {
     const { check, clock } = listening('talos/unreachable', 'no answer');
     await check();
     await clock.sleep(minutes(2));
-    expect(await check()).toMatchObject({ reason: expect.stringContaining('Kubernetes API is too') as string });
+    expect(await check()).toMatchObject({ reason: mentioning('Kubernetes API', 3) });
     await clock.sleep(minutes(1));
     expect(await check()).toEqual({ kind: 'done' });
     const back = listening('talos/unreachable', 'no answer');
@@ -122,7 +123,7 @@ describe('confirmUnreachable', () => {
     const { check, world, clock } = listening('talos/unreachable', 'True', 'host-17');
     expect(await check()).toEqual({
       kind: 'blocked',
-      reason: 'its kubelet still reports to Kubernetes as node host-17',
+      reason: mentioning('host-17'),
     });
     world.ready = 'Unknown';
     await check();

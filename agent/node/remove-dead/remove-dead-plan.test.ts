@@ -6,6 +6,7 @@ import { healthySpec } from '../../../installer/preflight/testing/healthy-rack.t
 import type { MachinePower, PowerState } from '../../../pxe/index.ts';
 import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { fenceBy } from './fence.ts';
 import { removeDeadPlan } from './remove-dead-plan.ts';
@@ -91,7 +92,7 @@ describe('removeDeadPlan', () => {
     const { apply, left } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3', 'cp-4', 'cp-5!'));
     await expect(apply()).rejects.toMatchObject({
       code: 'installer/quorum-in-danger',
-      message: expect.stringMatching(/cp-5 is also unhealthy/) as string,
+      message: mentioning('cp-5'),
     });
     expect(left).toEqual([]);
   });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StorageReading } from '../../../cluster/index.ts';
 import { resourcesResponse } from '../../../cluster/linstor/linstor-responses.ts';
 import { storageReading } from '../../../cluster/linstor/storage-reading.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { drbdReading, linstorAnswer, linstorReading } from '../../../test/recorded/recorded-storage.ts';
 import { describeEvacuation, evacuationBlockers, nodeLostBlockers } from './replica-blockers.ts';
 
@@ -15,14 +16,12 @@ describe('replicas on a node that is being removed', () => {
   it('can move if they are healthy and another pool has no replica', () => {
     expect(evacuationBlockers(inSync, 'n1', new Map())).toEqual([]);
     const pools = inSync.pools.map((pool) => (pool.node === 'n3' ? { ...pool, name: 'bulk' } : pool));
-    expect(evacuationBlockers({ ...inSync, pools }, 'n1', new Map())).toEqual([
-      'vol1 already has a replica on every node with its storage pool',
-    ]);
+    expect(evacuationBlockers({ ...inSync, pools }, 'n1', new Map())).toEqual([mentioning('vol1')]);
   });
 
   it.each([
     ['a', []],
-    ['b', [expect.stringContaining('every failure domain')]],
+    ['b', [mentioning('vol1')]],
   ])('can move within their failure domain, but not into one that keeps a replica (%s)', (third, reasons) => {
     const zones = new Map(Object.entries({ n1: 'a', n2: 'b', n3: third }));
     const desired = new Map([['vol1', { count: 2, hasRules: false, zones }]]);
@@ -35,7 +34,7 @@ describe('replicas on a node that is being removed', () => {
 
   it('are listed with the sync progress of the new replica', () => {
     expect(describeEvacuation(linstorReading('view-resources-syncing'), 'n1')).toMatch(
-      /^1 resource remaining: vol1 \(SyncTarget\(.*%\) on n2\)$/,
+      /^1 .*vol1.*SyncTarget\(.*%\).*n2/,
     );
   });
 });
@@ -48,7 +47,7 @@ describe('replicas on a dead node', () => {
   // The scores are DRBD's promotion scores in recordings 09 and 06.
   it.each([
     [10_102, []],
-    [0, [expect.stringContaining('may be outdated')]],
+    [0, [mentioning('DRBD', 'vol1')]],
   ])('can be discarded with one replica left only if DRBD would promote it (score %i)', (score, reasons) => {
     const told = JSON.stringify(linstorAnswer('view-resources-2-plus-tiebreaker'));
     const scored: unknown = JSON.parse(told.replaceAll('"connections"', `"promotion_score":${score},"connections"`));
@@ -57,10 +56,10 @@ describe('replicas on a dead node', () => {
   });
 
   it.each([
-    [on('n1', 'n3'), /its only replica/],
-    [on('n1', 'n2'), /no quorum/],
-    [linstorReading('view-resources-syncing'), /has the flag DISK_ADD/],
-    [drbdReading('06'), /connection from n3 to n2 is Connecting/],
+    [on('n1', 'n3'), mentions('vol1')],
+    [on('n1', 'n2'), mentions('vol1')],
+    [linstorReading('view-resources-syncing'), mentions('n3', 'DISK_ADD_REQUESTED')],
+    [drbdReading('06'), mentions('n3', 'n2', 'Connecting')],
   ])('are kept if they may be the last UpToDate ones (%#)', (reading, why) => {
     expect(nodeLostBlockers(reading, 'n1').join()).toMatch(why);
   });

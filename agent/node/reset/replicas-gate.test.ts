@@ -4,6 +4,7 @@ import { pass } from '../../../core/plan/gate.ts';
 import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
 import { localVolume } from '../../../test/fakes/local-volume.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
 import { replicasGate } from './replicas-gate.ts';
@@ -61,40 +62,42 @@ const alone = { resources: inSync.slice(0, 1) };
 const allowed = { ...alone, offlineBecause: 'scratch' };
 const inLocalPool = { resources: [], devices: [], local: [localVolume('orders', 'n1')] };
 const evacuated = [{ name: 'n1', connection_status: 'ONLINE', flags: ['EVACUATE'] }];
+const wiped = { message: 'is wiped' };
+const atRisk = { code: 'agent/only-copy-on-system-disk' };
 
-it.each<[string, string, Partial<typeof usual>]>([
-  ['whose replicas are UpToDate elsewhere', 'is wiped', {}],
-  ['that was evacuated', 'is wiped', { nodes: evacuated, resources: [], devices: [] }],
+it.each<[string, object, Partial<typeof usual>]>([
+  ['whose replicas are UpToDate elsewhere', wiped, {}],
+  ['that was evacuated', wiped, { nodes: evacuated, resources: [], devices: [] }],
   [
     'with a disconnected peer',
-    'has not reported its replication state',
+    { message: mentioning('vol1', 'n1', 'n2') },
     { resources: linstorAnswer('view-resources-disconnected') },
   ],
-  ['with a device that LINSTOR does not list', 'LINSTOR does not manage', { resources: [] }],
-  ['whose LINSTOR lists nothing yet', 'n1 is not registered', { nodes: [], resources: [], devices: [] }],
-  ['with DRBD and without Kubernetes', 'DRBD is in use', { isKubeReachable: false }],
-  ['with a local volume', 'its only replica on this node', { ...alone, devices: [] }],
-  ['with an only replica on a data disk, given --offline-volumes', 'is wiped', allowed],
+  ['with a device that LINSTOR does not list', { code: 'agent/drbd-in-use' }, { resources: [] }],
   [
-    'with an only replica, and LVM on its system disk',
-    'may be on a disk that a reset',
-    { ...allowed, signatures: ['lvm2-pv on sda7'] },
+    'whose LINSTOR lists nothing yet',
+    { message: mentioning('n1', 'LINSTOR') },
+    { nodes: [], resources: [], devices: [] },
   ],
+  ['with DRBD and without Kubernetes', { code: 'installer/drbd-in-use' }, { isKubeReachable: false }],
+  ['with a local volume', { code: 'agent/volumes-offline' }, { ...alone, devices: [] }],
+  ['with an only replica on a data disk, given --offline-volumes', wiped, allowed],
+  ['with an only replica, and LVM on its system disk', atRisk, { ...allowed, signatures: ['lvm2-pv on sda7'] }],
   [
     'with an only replica, and LVM beside EPHEMERAL on another disk',
-    'may be on a disk that a reset',
+    atRisk,
     { ...allowed, otherSignatures: ['lvm2-pv on sdb2'] },
   ],
-  ['with an only replica in an unmanaged pool', 'may be on a disk that a reset', { ...allowed, pool: 'other' }],
-  ['with a volume in a local pool', 'shop/orders has its only replica on this node', inLocalPool],
-  ['with a volume in a local pool, given --offline-volumes', 'is wiped', { ...inLocalPool, offlineBecause: 'scratch' }],
+  ['with an only replica in an unmanaged pool', atRisk, { ...allowed, pool: 'other' }],
+  ['with a volume in a local pool', { code: 'agent/volumes-offline', message: mentioning('shop/orders') }, inLocalPool],
+  ['with a volume in a local pool, given --offline-volumes', wiped, { ...inLocalPool, offlineBecause: 'scratch' }],
   [
     'with a local pool that may be on its system disk',
-    'may be on a disk that a reset',
+    atRisk,
     { ...inLocalPool, offlineBecause: 'scratch', signatures: ['zfs on sda7'] },
   ],
-])('the reset of a machine %s ends with "%s"', async (_what, end, given) => {
-  await expect(applyStep(planFor(given).find(({ id }) => id === 'reset/n1')!)).rejects.toThrow(end);
+])('the reset of a machine %s ends with %o', async (_what, end, given) => {
+  await expect(applyStep(planFor(given).find(({ id }) => id === 'reset/n1')!)).rejects.toMatchObject(end);
 });
 
 it('evaluates the gate before the cordon and the etcd removal too', () => {

@@ -6,6 +6,7 @@ import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import type { EtcdMembership } from '../../../rack/access/etcd-state.ts';
 import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { resetMachine } from './reset-machine.ts';
 
@@ -85,15 +86,15 @@ describe('resetMachine', () => {
   });
 
   it.each<[string, object, RegExp]>([
-    ['Talos is still on a disk', { systemDisk: 'sda' }, /Talos still on sda/],
-    ['install partitions remain on the wiped disk', { leftovers: [leftover('sda', 'STATE')] }, /STATE .* on sda5/],
+    ['Talos is still on a disk', { systemDisk: 'sda' }, mentions('Talos', 'sda')],
     [
-      'the wiped disk is not probed yet',
-      { disks: [disk('sda', { isUnprobed: true })] },
-      /\/dev\/sda has not been probed/,
+      'install partitions remain on the wiped disk',
+      { leftovers: [leftover('sda', 'STATE')] },
+      mentions('STATE', 'sda5'),
     ],
-    ['the wiped disk is missing', { disks: [disk('sdb')] }, /does not list the wiped disk serial serial-sda/],
-    ['leftover partitions are not probed yet', { leftovers: undefined }, /have not been probed/],
+    ['the wiped disk is not probed yet', { disks: [disk('sda', { isUnprobed: true })] }, mentions('/dev/sda')],
+    ['the wiped disk is missing', { disks: [disk('sdb')] }, mentions('serial-sda')],
+    ['leftover partitions are not probed yet', { leftovers: undefined }, /^(?!.*sda)\w/],
   ])('waits while %s', async (_what, now, reason) => {
     expect(await step({ ...wiped, ...now }).check(history)).toMatchObject({
       kind: 'blocked',

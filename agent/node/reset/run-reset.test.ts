@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { isCordoned } from '../../../cluster/index.ts';
 import { disksWritten } from '../../../core/plan/plan-view.ts';
 import { type InMemoryCommand, InMemoryRack } from '../../../test/fakes/cluster/in-memory-rack.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { resetNode } from './run-reset.ts';
 
 const reset: InMemoryCommand = (rack, _entry, options) => resetNode(rack, options);
@@ -50,7 +51,7 @@ describe('reset', () => {
       if (step === 'leave-etcd/cp-3') interrupt();
     });
     expect(cordoned(rack)).toEqual(['cp-3']);
-    expect(rack.events.at(-1)).toMatchObject({ reason: expect.stringContaining('cp-3 is still cordoned') as string });
+    expect(rack.events.at(-1)).toMatchObject({ type: 'plan.doubted', reason: mentioning('cp-3') });
   });
 
   it('does not take a slow etcd for permission to cordon the only control plane', async () => {

@@ -3,6 +3,7 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { recordedDisks } from '../../../test/recorded/recorded-disks.ts';
 import { wipeMachine } from './wipe-machine.ts';
 
@@ -22,7 +23,7 @@ describe('wipeMachine', () => {
   it('wipes only the disk that was shown', async () => {
     expect(await check({ systemDisk: 'vda', holdsMeta: true }, 'serial VB0001')).toMatchObject({
       kind: 'todo',
-      reason: 'has an old Talos install on /dev/vda',
+      reason: mentioning('/dev/vda'),
     });
     await expect(check({ systemDisk: 'sda', holdsMeta: true }, 'serial VB0001')).rejects.toMatchObject({
       code: 'installer/disk-changed',

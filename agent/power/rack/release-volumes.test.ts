@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { dig, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { describePodLosses, releaseVolumes } from './release-volumes.ts';
 
 const pod = (name: string, more: object = {}, nodeName = 'node-1'): KubeObject => ({
@@ -28,10 +29,10 @@ it('deletes every pod that uses a volume, and waits until none is attached', asy
   const step = releaseVolumes(['node-1', 'node-2'], { kube: (use) => use(client as KubeClient), after: [] });
   const { signal } = new AbortController();
   const check = () => step.check({ uncertain: false, confirmed: false }, signal);
-  expect(await check()).toMatchObject({ kind: 'todo', reason: 'pods using volumes: default/db' });
+  expect(await check()).toMatchObject({ kind: 'todo', reason: mentioning('default/db') });
   await step.apply!(undefined, signal);
   expect(objects['Pod']?.map(({ metadata }) => metadata.name)).toEqual(['web', 'waiting', 'logs']);
-  expect(await check()).toEqual({ kind: 'blocked', reason: 'waiting for pv-db to be detached' });
+  expect(await check()).toEqual({ kind: 'blocked', reason: mentioning('pv-db') });
   objects['VolumeAttachment'] = [];
   expect(await check()).toEqual({ kind: 'done' });
 });
@@ -46,7 +47,7 @@ it('counts a generic ephemeral volume as a volume', async () => {
   const step = releaseVolumes(['node-1'], { kube: (use) => use(clientWith(scratch)), after: [] });
   expect(await step.check({ uncertain: false, confirmed: false }, new AbortController().signal)).toMatchObject({
     kind: 'todo',
-    reason: 'pods using volumes: default/build',
+    reason: mentioning('default/build'),
   });
 });
 
@@ -58,7 +59,7 @@ it('names the pods that do not come back and those that lose data', async () => 
     scratch,
   );
   expect(await describePodLosses(client, ['node-1'], new AbortController().signal)).toEqual([
-    expect.stringMatching(/permanently: default\/db\.$/),
-    expect.stringMatching(/volumes: default\/build\.$/),
+    mentioning('default/db'),
+    mentioning('emptyDir', 'default/build'),
   ]);
 });

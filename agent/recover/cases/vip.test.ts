@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { healthySpec as spec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { healthyCluster } from '../../status/testing/healthy-cluster.ts';
 import { vipLost } from './vip.ts';
@@ -33,9 +34,9 @@ const rackWhere = (holder: string, address: string) =>
   }) as unknown as OpenRack;
 
 it.each([
-  ['an unknown host responds at it', stranger, neighbour, `${stranger} responds at the VIP`],
-  ['this computer has it', ours, vip, 'This computer has'],
-  ['no config has it', ours, neighbour, 'the VIP is assigned to no control plane'],
+  ['an unknown host responds at it', stranger, neighbour, mentions(stranger, vip)],
+  ['this computer has it', ours, vip, /^[^:]*10\.0\.0\.10$/],
+  ['no config has it', ours, neighbour, mentions('VIP', 'cp-1', 'cp-2', 'cp-3')],
 ])('reboots nothing for a lost VIP when %s', async (_when, holder, address, message) => {
   await expect(
     vipLost.recover(rackWhere(holder, address), { says: '', evidence: [] }, {} as never, healthyCluster),

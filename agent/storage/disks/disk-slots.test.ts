@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Disk } from '../../../core/machines/machine.ts';
 import { resolveDisk } from '../../../rack/machines/matching/resolve-disk.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { storageApply } from '../pools/run-storage-apply.ts';
 
@@ -12,11 +13,11 @@ it('reports the slot of a missing disk and uses its replacement once that is emp
   expect(await rack.run(storageApply)).toBe('done');
   const disks = rack.disksOf('n1');
   disks.pop();
-  expect(await rack.run(storageApply)).toContain('no disk matches the storage selector (slot bay-b2)');
+  expect(await rack.run(storageApply)).toMatch(mentions('agent/pool-not-arranged', 'bay-b2'));
   const next = emptyDisk('b2new');
   next.joinGroup('old');
   disks.push(next);
-  expect(await rack.run(storageApply)).toContain('/dev/b2new is not empty');
+  expect(await rack.run(storageApply)).toMatch(mentions('agent/pool-not-arranged', '/dev/b2new'));
   next.erase();
   expect(await rack.run(storageApply)).toBe('done');
   expect(disks.map(({ group }) => group)).toEqual(['linstor_data', undefined, undefined, 'linstor_data']);

@@ -5,6 +5,7 @@ import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
 import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import type { Signature } from '../../../simulator/scenario.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import type { MachineDiskObservation } from './inspect-disks.ts';
 import { readDiskContents } from './read-disk-contents.ts';
 import { wipeDisks } from './wipe-disks.ts';
@@ -51,7 +52,7 @@ describe('wipeDisks', () => {
     const { disk, look: inspect, agent, held } = machine();
     const approved = await held();
     expect(approved).toMatchObject([
-      { id: 'serial OLD', held: { holds: expect.arrayContaining(['volume group old with data']) as unknown } },
+      { id: 'serial OLD', held: { holds: expect.arrayContaining([mentioning('old', 'data')]) as unknown } },
     ]);
     const step = wipeDisks({ entry, approved, look: inspect, agent });
     await applyStep(step);

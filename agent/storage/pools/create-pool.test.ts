@@ -8,6 +8,7 @@ import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import type { DiskId } from '../../../rack/machines/matching/resolve-disk.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { RecordedLinstor } from '../../../test/fakes/recorded-linstor.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { createPoolStep } from './create-pool.ts';
@@ -103,7 +104,7 @@ describe('createPoolStep', () => {
     const journal = await Journal.open('/journal', { files, clock });
     await journal.append({ type: 'step.started', step: 'pool/n1' });
     expect([await run(), linstor.orders]).toEqual(['pool/n1', 1]);
-    expect(waited).toEqual(['LINSTOR may still be creating the pool from an earlier request']);
+    expect(waited).toEqual([mentioning('LINSTOR')]);
     expect(clock.monotonic()).toBeGreaterThanOrEqual(seconds(120));
   });
 });

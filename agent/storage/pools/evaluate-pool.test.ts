@@ -4,6 +4,7 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import type { Disk, TalosObservation } from '../../../core/machines/machine.ts';
 import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { evaluatePool, type PoolObservation } from './evaluate-pool.ts';
 
 const disk = (name: string, more: Partial<Disk> = {}): Disk => ({
@@ -56,14 +57,14 @@ describe('evaluatePool', () => {
   });
 
   it.each<[string, Partial<Disk>, RegExp]>([
-    ['a file system', { signatures: ['xfs'] }, /^\/dev\/c \(serial S-c\) holds xfs$/],
-    ['an unknown partition', { signatures: ['unknown on c1'] }, /holds unknown on c1/],
-    ['a device on top of it', { signatures: ['used by dm-3'] }, /holds used by dm-3/],
-    ['the serial of another disk', { serial: 'S-b' }, /no disk matches the storage selector \(serial S-c\)/],
-    ['a USB connection', { transport: 'usb' }, /attached by usb/],
-    ['a connection to another machine', { wwid: 'naa.5' }, /is also attached to another machine/],
-    ['write protection', { readOnly: true }, /is read-only/],
-    ['a different size in LINSTOR', { sizeBytes: 1_999n }, /different disk in LINSTOR: 2000 bytes/],
+    ['a file system', { signatures: ['xfs'] }, mentions('/dev/c', 'S-c', 'xfs')],
+    ['an unknown partition', { signatures: ['unknown on c1'] }, mentions('/dev/c', 'unknown on c1')],
+    ['a device on top of it', { signatures: ['used by dm-3'] }, mentions('/dev/c', 'used by dm-3')],
+    ['the serial of another disk', { serial: 'S-b' }, /^(?!.*\/dev\/).*S-c/],
+    ['a USB connection', { transport: 'usb' }, mentions('/dev/c', 'usb')],
+    ['a connection to another machine', { wwid: 'naa.5' }, mentions('/dev/c')],
+    ['write protection', { readOnly: true }, mentions('/dev/c', 'read-only')],
+    ['a different size in LINSTOR', { sizeBytes: 1_999n }, mentions('/dev/c', 'LINSTOR', 2000)],
   ])('refuses the whole pool when one disk has %s', (_what, more, reason) => {
     const { kind, reasons } = evaluate([disk('a'), disk('b'), disk('c', more)]) as { kind: string; reasons: string[] };
     expect(kind).toBe('refused');
@@ -72,7 +73,7 @@ describe('evaluatePool', () => {
 
   it('accepts an ATA disk, whose serial Talos prefixes with the model', () => {
     expect(evaluate(undefined, { free: [free('b'), { ...free('c'), serial: 'c' }] })).toEqual(
-      refuses(/different disk/),
+      refuses(mentions('/dev/c', 'LINSTOR', 2000, 'c')),
     );
     const disks = [disk('a'), disk('b'), { ...disk('c'), serial: 'MODEL_S-c' }];
     expect(evaluate(disks, {}, { storage: [{ serial: 'S-b' }, { serial: 'MODEL_S-c' }] })).toMatchObject({
@@ -81,17 +82,15 @@ describe('evaluatePool', () => {
   });
 
   it('refuses a disk that LINSTOR does not list as free or lists with another serial', () => {
-    expect(evaluate(undefined, { free: [free('b')] })).toEqual(
-      refuses(/^\/dev\/c .* is not listed as free by LINSTOR/),
-    );
+    expect(evaluate(undefined, { free: [free('b')] })).toEqual(refuses(mentions('/dev/c', 'LINSTOR', '1 GB')));
     const other = { ...free('c'), serial: 'S-d' };
-    expect(evaluate(undefined, { free: [free('b'), other] })).toEqual(refuses(/different disk .* serial S-d/));
+    expect(evaluate(undefined, { free: [free('b'), other] })).toEqual(refuses(mentions('/dev/c', 'LINSTOR', 'S-d')));
   });
 
   it('never uses the system disk, even if it matches the selector and looks empty', () => {
     const linstor = { free: [free('a'), free('b'), free('c')] };
     expect(evaluate(undefined, linstor, { storage: [{ transport: 'nvme' }] })).toEqual(
-      refuses(/^\/dev\/a .* is the Talos system disk/),
+      refuses(mentions('/dev/a', 'Talos')),
     );
   });
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import { barePool } from '../../../core/rack-spec/pools-of.ts';
 import { minutes } from '../../../core/values/millis.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { inspectPoolDisksStep } from './inspect-pool-disks.ts';
 
@@ -28,7 +29,7 @@ it('refuses a non-empty disk at once, unless LINSTOR may still be creating the p
   const again = stepOf(true);
   expect(await check(again)).toMatchObject({
     kind: 'blocked',
-    reason: expect.stringContaining('still be creating') as string,
+    reason: mentioning('LINSTOR'),
   });
   await clock.sleep(minutes(2));
   expect([await check(again), reported]).toEqual([{ kind: 'done' }, ['refused', 'refused']]);

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { readPaths, readStorage } from '../../../cluster/index.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { storageWipe } from '../disks/run-storage-wipe.ts';
 import { createInitialPools, storageApply } from './run-storage-apply.ts';
@@ -31,24 +32,12 @@ describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => 
   );
 
   it.each([
-    [
-      'a disk matches two pools',
-      [a, { name: 'fast', disks: { serial: 'a2' } }],
-      'a2 matches both pool data and pool fast',
-    ],
-    ['an LVM mirror could not be repaired', [{ mirror: true, disks: [a, b] }], 'exactly two disks but has 4'],
-    [
-      'a mirror lacks a disk',
-      [{ kind: 'zfs', mirror: true, disks: [a, { serial: 'b1' }] }],
-      'needs pairs of disks but has 3',
-    ],
-    [
-      'a mirror has unequal disks',
-      [{ mirror: true, disks: [{ serial: 'a1' }, { serial: 'c1' }] }],
-      'disks of equal size',
-    ],
-    ['ZFS would overwrite data', [{ kind: 'zfs', disks: [a, { serial: 'd1' }] }], 'holds xfs'],
-  ])('writes no disk when %s', async (_what, pools, why) => {
+    ['a disk matches two pools', [a, { name: 'fast', disks: { serial: 'a2' } }], ['/dev/a2', 'data', 'fast']],
+    ['an LVM mirror could not be repaired', [{ mirror: true, disks: [a, b] }], ['LVM', 'data', 4]],
+    ['a mirror lacks a disk', [{ kind: 'zfs', mirror: true, disks: [a, { serial: 'b1' }] }], ['data', 3]],
+    ['a mirror has unequal disks', [{ mirror: true, disks: [{ serial: 'a1' }, { serial: 'c1' }] }], ['data']],
+    ['ZFS would overwrite data', [{ kind: 'zfs', disks: [a, { serial: 'd1' }] }], ['/dev/d1', 'xfs']],
+  ])('writes no disk when %s', async (_what, pools, values) => {
     const rack = new StorageRack({ storage, pools, nodes: 1 });
     rack
       .disksOf('n1')
@@ -56,13 +45,13 @@ describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => 
         emptyDisk('c1', 10n ** 13n),
         Object.assign(emptyDisk('d1'), { signatures: [{ partition: 0, name: 'xfs' }] }),
       );
-    expect(await rack.run(storageApply)).toContain(why);
+    expect(await rack.run(storageApply)).toMatch(mentions('agent/disks-not-free', 'n1', ...values));
     expect(groupsOn(rack).join('')).toBe('');
   });
 
   it.each([
-    [{ kind: 'lvm' }, /not (of kind )?lvm/],
-    [{ mirror: true }, /created without a mirror/],
+    [{ kind: 'lvm' }, mentions('agent/disks-not-free', 'lvm')],
+    [{ mirror: true }, /^agent\/(pool-not-arranged|disks-not-free).*(linstor|local)_data/],
   ])('fails when the rack file specifies %o and the existing pool differs', async (other, why) => {
     const rack = new StorageRack({ storage, pools: [a] });
     await rack.run(storageApply);
@@ -76,7 +65,9 @@ describe.each(['linstor', 'local'])('storage apply with driver %s', (driver) => 
     const added = rack.disksOf('n1')[1]!;
     added.isUnused = true;
     expect([await rack.run(storageApply), await rack.run(storageApply)]).toEqual(['done', 'shown']);
-    expect(eventsJson(rack)).toContain('Update pool data on n1: extend onto a previously added disk');
+    expect(rack.events).toContainEqual(
+      expect.objectContaining({ type: 'step.started', machine: 'n1', title: mentioning('data', 'n1') }),
+    );
     expect(added.isUnused).toBe(false);
   });
 
@@ -125,7 +116,7 @@ describe('storage apply', () => {
     vi.spyOn(rack.linstor.pools, 'adopt').mockReturnValueOnce({ status: 500, answer: [] });
     expect(await rack.run(storageApply)).toContain('kube/linstor-refused');
     rack.disksOf('n1')[2]?.joinGroup('linstor_data');
-    expect(await rack.run(storageApply)).toContain('is not registered in LINSTOR');
+    expect(await rack.run(storageApply)).toMatch(mentions('agent/disks-not-free', 'data', 'LINSTOR'));
     rack.disksOf('n1')[2]?.erase();
     expect(await rack.run(storageApply)).toBe('done');
     expect((await readStorage(rack.client))?.pools).toMatchObject([{ group: 'linstor_data', totalBytes: 10 ** 12 }]);
@@ -138,12 +129,12 @@ describe('storage apply', () => {
     const { addresses, hasPath } = await readPaths(rack.client);
     expect(addresses.get('n2')).toBe('10.40.0.12');
     expect([hasPath('n1', 'n2'), hasPath('n3', 'n1'), hasPath('n2', 'n3')]).toEqual([false, true, true]);
-    expect(eventsJson(rack)).toContain('are not moved to 10.40.0.0/24: n1 and n2');
+    expect(rack.events).toContainEqual({ type: 'plan.doubted', reason: mentioning('10.40.0.0/24', 'n1', 'n2') });
   });
 
   it('creates no pool on machines outside the replication network', async () => {
     const rack = new StorageRack({ pools: [a], storage: { network: '10.50.0.0/24' } });
-    expect(await rack.run(storageApply)).toContain('no address in 10.50.0.0/24');
+    expect(await rack.run(storageApply)).toMatch(mentions('agent/no-replication-address', '10.50.0.0/24'));
     expect(rack.linstor.pools.nodes()).toEqual([]);
   });
 });

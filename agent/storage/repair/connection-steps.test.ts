@@ -4,6 +4,7 @@ import { readDrbdState, reconnectDrbd } from '../../../node-agent/drbd/reconnect
 import type { NodeHost } from '../../../node-agent/node-host.ts';
 import { nodePrograms } from '../../../simulator/node/node-programs.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { drbdEvents, drbdReading } from '../../../test/recorded/recorded-storage.ts';
 import { proposeDiscard, proposeRepairs } from './propose-repairs.ts';
@@ -64,9 +65,7 @@ describe('StandAlone replicas', () => {
     const { ran, repairs } = nodesIn('17');
     const [connect] = (await repairs()).plan;
     await applyStep(connect!);
-    await expect(connect?.check(past, signal)).rejects.toThrow(
-      'n1 is Primary with 512 KiB out of sync; n2 is Secondary',
-    );
+    await expect(connect?.check(past, signal)).rejects.toThrow(mentions('n1', 'Primary', '512 KiB', 'n2', 'Secondary'));
     expect(ran.join()).not.toContain('discard');
   });
 
@@ -83,19 +82,32 @@ describe('StandAlone replicas', () => {
   });
 
   it.each([
-    ['on n1 the resource is Primary', '17', 'n1', undefined],
-    ['n3 reports no diskful replica', '17', 'n3', undefined],
-    ['connected to the replica on n2', '11', 'n3', undefined],
-    ['n3 is using this replica', '17', 'n2', on('n2', 'Connected role:Secondary', 'Connected role:Primary')],
-    ['n1 does not report its replica as UpToDate', '17', 'n2', on('n1', ' disk:UpToDate', ' disk:Inconsistent')],
-    ['DRBD on n1 does not report', '17', 'n2', on('n1', /[^]*/, '')],
+    ['the replica is Primary', mentions('n1', 'Primary'), '17', 'n1', undefined],
+    ['the node has no diskful replica', mentions('r1', 'n3'), '17', 'n3', undefined],
+    ['the replica is connected', mentions('n3', 'n2'), '11', 'n3', undefined],
     [
-      'the connection from n2 to n1 is StandAlone',
+      'another node uses the replica',
+      mentions('n2', 'n3'),
+      '17',
+      'n2',
+      on('n2', 'Connected role:Secondary', 'Connected role:Primary'),
+    ],
+    [
+      'the source is not UpToDate',
+      mentions('n1', 'UpToDate'),
+      '17',
+      'n2',
+      on('n1', ' disk:UpToDate', ' disk:Inconsistent'),
+    ],
+    ['the source does not report', mentions('DRBD', 'n1'), '17', 'n2', on('n1', /[^]*/, '')],
+    [
+      'other replicas are split',
+      mentions('n2', 'n1', 'StandAlone'),
       '05',
       'n3',
       on('n2', 'n1 connection:Connected', 'n1 connection:StandAlone'),
     ],
-  ])('discard nothing when %s', async (why, situation, victim, change) => {
+  ])('discard nothing when %s', async (_what, why, situation, victim, change) => {
     await expect(nodesIn(situation, change).discard(victim)).rejects.toThrow(why);
   });
 
@@ -136,6 +148,6 @@ describe('a resync', () => {
 
   it('is not restarted while the source has lost another connection', async () => {
     const { step } = await watched(10, on('n1', 'n3 connection:Connected', 'n3 connection:Connecting'));
-    await expect(step.check(past, signal)).rejects.toThrow('the connection from n1 to n3 is Connecting');
+    await expect(step.check(past, signal)).rejects.toThrow(mentions('n1', 'n3', 'Connecting'));
   });
 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { type KubeClient, linstorRequests, readDesiredReplicas, type StorageReading } from '../../../cluster/index.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { linstorReading } from '../../../test/recorded/recorded-storage.ts';
 import { planReplicas } from './plan-replicas.ts';
 
@@ -18,7 +19,7 @@ it('adds no replica to a volume that is unhealthy or has placement rules', () =>
   expect(plan({ nodes: inSync.nodes.slice(1) }).orders).toEqual([]);
   expect(plan({}, true)).toEqual({
     orders: [],
-    short: [{ resource: 'vol1', reason: expect.stringContaining('rules') as string }],
+    short: [{ resource: 'vol1', reason: mentioning('vol1', 2, 3, 'LINSTOR') }],
   });
 });
 

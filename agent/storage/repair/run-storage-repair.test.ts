@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { readStorage } from '../../../cluster/index.ts';
 import { seconds } from '../../../core/values/millis.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { emptyDisk, StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { storageWipe } from '../disks/run-storage-wipe.ts';
 import { storageApply } from '../pools/run-storage-apply.ts';
@@ -25,7 +26,7 @@ describe('storage repair', () => {
     const { rack, states } = await afterError();
     rack.disksOf('n3').splice(0, 1, emptyDisk('a9'));
     expect(await rack.run(giveUp, 'n3')).toBe('done');
-    expect(await rack.run(storageRepair)).toMatch(/^agent\/storage-not-mended.*2 of 3 replicas/);
+    expect(await rack.run(storageRepair)).toMatch(mentions('agent/storage-not-mended', 2, 3));
     for (const job of [storageWipe, storageApply, storageRepair]) expect(await rack.run(job, 'n3')).toBe('done');
     expect([await states(), await rack.run(storageRepair)]).toEqual(['UpToDate,UpToDate,UpToDate', 'shown']);
   });
@@ -52,7 +53,7 @@ describe('storage repair', () => {
     const { pools } = rack.linstor;
     const full = pools.view().map((pool) => ({ ...pool, free_capacity: 0 }));
     vi.spyOn(pools, 'view').mockReturnValueOnce(full);
-    expect(await rack.run(storageRepair)).toContain('pool data on n3: less than 10%');
+    expect(await rack.run(storageRepair)).toMatch(mentions('agent/storage-not-mended', 'n3', '10%'));
     expect(await states()).toContain('Diskless');
     expect([await rack.run(storageRepair), await states()]).toEqual(['done', 'UpToDate,UpToDate,UpToDate']);
   });
@@ -61,7 +62,7 @@ describe('storage repair', () => {
     const { rack, volumes } = await afterError();
     expect(await rack.run(giveUp, 'lab')).toContain('installer/not-approved');
     volumes.make('scratch', 'data', ['n3']);
-    expect(await rack.run(giveUp, 'n3')).toContain('scratch has its only replica in this pool');
+    expect(await rack.run(giveUp, 'n3')).toMatch(mentions('agent/repair-refused', 'scratch'));
     expect(volumes.withoutDisk.get('orders n3')).toBe('detached');
   });
 
@@ -71,7 +72,7 @@ describe('storage repair', () => {
     vi.spyOn(volumes, 'view').mockImplementation(() =>
       view((node) => node !== 'n1' || rack.clock.monotonic() - started < seconds(20)),
     );
-    expect(await rack.run(giveUp, 'n3')).toContain('n1 has not reported its disk state');
+    expect(await rack.run(giveUp, 'n3')).toMatch(mentions('agent/repair-refused', 'orders', 'n1'));
     expect(volumes.uses('n3', 'data')).toBe(true);
   });
 });

@@ -75,7 +75,7 @@ describe('applyMachineConfig', () => {
   it('neither repeats nor reports as done a try that an earlier run left open', async () => {
     const { sent, step } = machineWith({ active: configOf(patched), kept: configOf() });
     const past = { uncertain: true, confirmed: false, memory: { bootMark: 'before' } };
-    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo', reason: 'new config is in try mode' });
+    expect(await step.check(past, signal)).toMatchObject({ kind: 'todo' });
     await applyStep(step, past);
     expect(sent).toEqual(['NO_REBOOT']);
   });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { ensureSupported } from './ensure-supported.ts';
 
 it('refuses a Kubernetes version that the running Talos does not support, and names the supported ones', () => {
@@ -6,7 +7,7 @@ it('refuses a Kubernetes version that the running Talos does not support, and na
   expect(() => ensureSupported('cp-1', 'v1.12.7', 'v1.36.0')).toThrow(
     expect.objectContaining({
       code: 'agent/kubernetes-and-talos',
-      remedy: expect.stringContaining('v1.30.x to v1.35.x') as string,
+      remedy: mentioning('v1.30.x', 'v1.35.x'),
     }) as Error,
   );
 });

@@ -8,6 +8,7 @@ import { observationOf } from '../../../installer/preflight/testing/healthy-rack
 import { renderMachineConfig, type TalosClient } from '../../../talos/index.ts';
 import { exampleRequest, exampleSpec } from '../../../talos/testing/example-request.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
 import type { KubernetesDeps } from './kubernetes-deps.ts';
@@ -120,7 +121,7 @@ describe('kubernetesPlan', () => {
     const second = { ...controlPlane!, name: 'node-3' };
     const more = { controlPlanes: [controlPlane, second], isOpen: (id: string) => id === 'kube-apiserver/node-3' };
     const { plan, step } = clusterOf({ isReady: false }, { more }, [...machineTargets, { entry: second, images }]);
-    await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow('kube-apiserver on node-3 is not ready');
+    await expect(applyStep(step('kube-apiserver/node-1'))).rejects.toThrow(mentions('kube-apiserver', 'node-3'));
     expect(plan.find(({ id }) => id.startsWith('kube-apiserver/'))?.machine).toBe('node-3');
   });
 
@@ -135,13 +136,13 @@ describe('kubernetesPlan', () => {
     expect(changed.map((line) => line.trim())).toEqual(['image: lab/kube-apiserver:v1.35.0']);
     expect(await step('kube-apiserver/node-1').check(never, signal)).toEqual({
       kind: 'blocked',
-      reason: 'API server still reports v1.34.1',
+      reason: mentioning('v1.34.1'),
     });
   });
 
   it.each([
-    { part: 'kube-scheduler', says: { apiServer: 'v1.35.0' }, reason: /still runs lab\/old/ },
-    { part: 'kubelet', says: { apiServer: 'v1.35.0' }, reason: /kubelet still reports v1.34.1/ },
+    { part: 'kube-scheduler', says: { apiServer: 'v1.35.0' }, reason: mentions('lab/old:v1.34.1') },
+    { part: 'kubelet', says: { apiServer: 'v1.35.0' }, reason: mentions('kubelet', 'v1.34.1') },
   ])('does not mistake a ready old $part for the new one', async ({ part, says, reason }) => {
     const { step } = clusterOf(says);
     await applyStep(step(`${part}/node-1`));
@@ -153,7 +154,7 @@ describe('kubernetesPlan', () => {
 
   it('does not let a kubelet become newer than an API server', async () => {
     const { step, sent } = clusterOf({ apiServer: 'v1.34.1' });
-    await expect(applyStep(step('kubelet/node-2'))).rejects.toThrow('the API server on node-1 runs v1.34.1');
+    await expect(applyStep(step('kubelet/node-2'))).rejects.toThrow(mentions('node-1', 'v1.34.1'));
     expect(sent).toEqual([]);
   });
 
@@ -163,7 +164,7 @@ describe('kubernetesPlan', () => {
     const stopped = clusterOf({ metrics });
     await expect(applyStep(stopped.step('kube-apiserver/node-1'))).rejects.toMatchObject({
       code: 'agent/deprecated-apis',
-      message: expect.stringContaining('batch/v1beta1 cronjobs, removed in 1.35') as string,
+      message: mentioning('batch/v1beta1', 'cronjobs', '1.35'),
     });
     expect(stopped.sent).toEqual([]);
     const { step, sent } = clusterOf(

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { removedFlagsGate, removedOptionsIn } from './removed-flags-gate.ts';
 
 const legacy = `version: v1alpha1
@@ -20,18 +21,13 @@ extraArgs: { feature-gates: [ImageVolume=true, "kube:HonorPVReclaimPolicy=true"]
 
 describe('removedOptionsIn', () => {
   it.each([
-    [
-      'kubelet',
-      'v1.35.0',
-      legacy,
-      ['flag --pod-infra-container-image (removed in 1.35)', 'feature gate SizeMemoryBackedVolumes (removed in 1.35)'],
-    ],
-    ['kube-apiserver', 'v1.35.0', legacy, ['feature gate SizeMemoryBackedVolumes (removed in 1.35)']],
+    ['kubelet', 'v1.35.0', legacy, ['--pod-infra-container-image', 'SizeMemoryBackedVolumes']],
+    ['kube-apiserver', 'v1.35.0', legacy, ['SizeMemoryBackedVolumes']],
     ['kubelet', 'v1.34.3', legacy, []],
-    ['kube-scheduler', 'v1.36.0', documents, ['feature gate HonorPVReclaimPolicy (removed in 1.36)']],
+    ['kube-scheduler', 'v1.36.0', documents, ['HonorPVReclaimPolicy']],
   ])('lists what %s %s does not accept', (component, version, config, options) => {
     expect(removedOptionsIn(config, { [component]: `${component}:${version}` })).toEqual(
-      options.map((option) => `${component} ${option}`),
+      options.map((option) => mentioning(component, option, version.slice(1, 5))),
     );
   });
 });
@@ -40,6 +36,6 @@ it('removedFlagsGate stops and names every machine', async () => {
   const images = { 'kube-apiserver': 'kube-apiserver:v1.35.0' };
   const gate = removedFlagsGate(['cp-1', 'cp-2'].map((name) => ({ name, config: legacy, images })));
   expect(await gate.check(undefined, new AbortController().signal)).toMatchObject({
-    fault: { code: 'agent/removed-flags', message: expect.stringContaining('on cp-1, cp-2') as string },
+    fault: { code: 'agent/removed-flags', message: mentioning('cp-1, cp-2') },
   });
 });

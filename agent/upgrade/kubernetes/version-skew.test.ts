@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { ensureKubernetesPath, skewViolation } from './version-skew.ts';
 
 const running = (apiServers: readonly string[], kubelets: readonly string[] = []) => ({
@@ -24,7 +25,7 @@ describe('ensureKubernetesPath', () => {
 
   it('refuses a minor downgrade, even if only one API server is newer', () => {
     const { apiServers } = running(['v1.34.1', 'v1.35.0']);
-    expect(() => ensureKubernetesPath(apiServers, 'v1.34.1')).toThrow(/v1.34.1 is older/);
+    expect(() => ensureKubernetesPath(apiServers, 'v1.34.1')).toThrow(mentions('cp-2', 'v1.35.0', 'v1.34.1'));
   });
 });
 
@@ -33,12 +34,12 @@ describe('skewViolation', () => {
 
   it.each([
     { what: apiServer, now: running(['v1.34.1', 'v1.34.1'], ['v1.32.0']), says: undefined },
-    { what: apiServer, now: running(['v1.34.1', 'v1.33.1']), says: /cp-2 runs v1.33.1/ },
-    { what: apiServer, now: running(['v1.34.1'], ['v1.31.9']), says: /node-1 runs v1.31.9/ },
-    { what: apiServer, now: running(['v1.34.1'], ['v1.36.0']), says: /node-1 is newer/ },
+    { what: apiServer, now: running(['v1.34.1', 'v1.33.1']), says: mentions('cp-2', 'v1.33.1') },
+    { what: apiServer, now: running(['v1.34.1'], ['v1.31.9']), says: mentions('node-1', 'v1.31.9') },
+    { what: apiServer, now: running(['v1.34.1'], ['v1.36.0']), says: mentions('node-1', 'v1.36.0') },
     { what: kubelet, now: running(['v1.35.0', 'v1.35.0'], ['v1.32.0']), says: undefined },
-    { what: kubelet, now: running(['v1.35.0', 'v1.34.1']), says: /cp-2 runs v1.34.1/ },
-  ])('$what.part with $now: $says', ({ what, now, says }) => {
+    { what: kubelet, now: running(['v1.35.0', 'v1.34.1']), says: mentions('cp-2', 'v1.34.1') },
+  ])('$what.part with $now', ({ what, now, says }) => {
     const reason = skewViolation(what!, now);
     if (says === undefined) expect(reason).toBeUndefined();
     else expect(reason).toMatch(says);

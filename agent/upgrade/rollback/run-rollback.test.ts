@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { talosRefused } from '../../../talos/wire/talos-faults.ts';
 import { UpgradableRack } from '../../../test/fakes/cluster/upgradable-rack.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 
 const outage = { outageBecause: 'Sunday' };
 const worker = { only: ['node-1'] };
@@ -24,7 +25,7 @@ describe('rollback', () => {
     await lab.upgrade(worker);
     expect([await lab.rollback('node-1'), talos.version, lab.cordoned()]).toEqual(['done', 'v1.13.8', []]);
     expect(lab.events.find(({ type }) => type === 'plan.proposed')).toMatchObject({
-      plan: { machines: [{ changes: [{ before: 'v1.13.9 with schematic a0000000', after: 'v1.13.8' }] }] },
+      plan: { machines: [{ changes: [{ before: mentioning('v1.13.9', 'a0000000'), after: 'v1.13.8' }] }] },
     });
   });
 
@@ -55,7 +56,7 @@ describe('rollback', () => {
   it('warns about a machine of unknown history, and uncordons it when Talos refuses', async () => {
     const { lab } = await small('v1.13.8', 'v1.13.8');
     expect([await lab.rollback('node-1'), lab.cordoned()]).toEqual(['agent/no-previous-version', []]);
-    expect(lab.warnings).toContain('no upgrade of node-1');
+    expect(lab.warnings).toMatch(/node-1.*v1\.13\.8/);
   });
 });
 
@@ -100,7 +101,7 @@ describe('rollback to an older minor', () => {
     expect([await lab.rollback('cp-2'), lab.talos('cp-2').version]).toEqual(['done', 'v1.13.9']);
     expect(await lab.upgrade()).toBe('done');
     const last = lab.shutdowns.findLast(({ name }) => name.startsWith('cp-'))!.name;
-    expect(lab.warnings).toMatch(new RegExp(`Point of no return: .* ${last}\\.`));
+    expect(lab.warnings).toMatch(new RegExp(`v1\\.14\\.5.* 3\\.7.* ${last}\\b`));
     expect(await rollBack(lab, 'cp-2')).toEqual({ outcome: 'agent/rollback-etcd-unreadable', started: [] });
     expect(await lab.rollback('node-1')).toBe('done');
   });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isInWindow, parseWindow } from '../../../core/values/time-window.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { waitForMaintenanceWindow } from './maintenance-window.ts';
 
 const at = (hour: number, minute: number) => new Date(2026, 11, 17, hour, minute);
@@ -29,7 +30,7 @@ describe('a maintenance window', () => {
         wasStarted: () => wasStarted,
       });
     const { signal } = new AbortController();
-    expect(await step(false).check(past, signal)).toEqual({ kind: 'blocked', reason: 'waiting until 22:00' });
+    expect(await step(false).check(past, signal)).toEqual({ kind: 'blocked', reason: mentioning('22:00') });
     expect(await step(true).check(past, signal)).toEqual({ kind: 'done' });
   });
 });

@@ -4,6 +4,7 @@ import { evaluateGates, pass } from '../../../core/plan/gate.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { observationOf, healthySpec as spec } from '../../../installer/preflight/testing/healthy-rack.ts';
 import { machineUnreachable } from '../../../rack/machines/machine-faults.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
 import type { UpgradeDeps } from './upgrade-deps.ts';
@@ -69,7 +70,7 @@ describe('the upgrade steps of a machine', () => {
     const { ask: evaluate } = stepsFor(() => ({ unmetConditions: ['time: time is not synced'] }));
     expect(await evaluate('cordon', 'machine-well')).toEqual({
       kind: 'wait',
-      reason: 'cp-1 is waiting for time: time is not synced',
+      reason: mentioning('cp-1', 'time: time is not synced'),
     });
     const cluster = { talos: async () => [], kube: async () => undefined };
     expect(await stepsFor(() => ({ unmetConditions: [] }), { cluster }).ask('cordon', 'machine-well')).toMatchObject(

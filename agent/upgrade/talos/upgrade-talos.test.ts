@@ -4,6 +4,7 @@ import { isInWindow, parseWindow } from '../../../core/values/time-window.ts';
 import type { TalosClient } from '../../../talos/index.ts';
 import { talosInstallerFailed, talosRefused, talosStreamTruncated } from '../../../talos/wire/talos-faults.ts';
 import { UpgradableRack } from '../../../test/fakes/cluster/upgradable-rack.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { defaultPolicy } from '../default-policy.fixture.ts';
 
 const call = { at: 'a machine', call: 'a call', reason: 'a reason' };
@@ -72,8 +73,8 @@ describe('a Talos upgrade', () => {
       expect(await lab.wants('v1.13.9').upgrade({ outageBecause: 'Sunday' })).toBe('done');
       return lab.warnings;
     };
-    expect(await warningsWith(1)).toContain('Pods that');
-    expect(await warningsWith(0)).not.toContain('Pods that');
+    expect(await warningsWith(1)).toMatch(mentions('default/cp-1'));
+    expect(await warningsWith(0)).not.toContain('default/cp-1');
   });
 
   it('drops the fallback entry before it adds a probe that the previous version cannot read', async () => {

@@ -4,6 +4,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { lockDirectory } from './lock-directory.ts';
 
 let directory: string;
@@ -31,7 +32,7 @@ describe('lockDirectory', () => {
     await expect(lockDirectory(directory)).rejects.toMatchObject({
       code: 'platform/held-by-another',
       exitCode: 5,
-      message: expect.stringContaining(`Process ${pid} `) as string,
+      message: mentioning(pid),
     });
     expect(await locksIn()).toHaveLength(1);
   });

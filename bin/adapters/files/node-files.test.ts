@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm, stat, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { nodeFiles } from './node-files.ts';
 
 let directory: string;
@@ -48,9 +49,9 @@ describe('nodeFiles', () => {
     await expect(nodeFiles.writeAtomically(at('taken'), 'x', 0o600)).rejects.toMatchObject({
       code: 'platform/path-wrong',
       exitCode: 4,
-      remedy: `Give a file path: ${at('taken')} is a directory.`,
+      remedy: mentioning(at('taken')),
       kind: 'operator',
-      message: `${at('taken')} cannot be written: it is a directory`,
+      message: mentioning(at('taken')),
     });
     expect(await readdir(directory)).toEqual(['taken']);
   });
@@ -99,16 +100,16 @@ describe('nodeFiles', () => {
     expect(await nodeFiles.readText(at('leases'))).toBe('one\ntwo\nthree\n');
     await expect(nodeFiles.openAppend(at('no/such/place'))).rejects.toMatchObject({
       code: 'platform/path-wrong',
-      remedy: `Create the directory ${at('no/such')} first, or use another path.`,
+      remedy: mentioning(at('no/such')),
     });
     // A log whose directory has disappeared is an I/O failure, not invalid input.
     await expect(nodeFiles.appendDurably(at('no/such/journal'), 'x')).rejects.toMatchObject({ exitCode: 1 });
     await expect(nodeFiles.makeDirectory(at('leases'), 0o700)).rejects.toMatchObject({
       exitCode: 4,
-      remedy: `Give a directory path: ${at('leases')} is a file.`,
+      remedy: mentioning(at('leases')),
     });
     await expect(nodeFiles.readText(at('leases/below'))).rejects.toMatchObject({
-      remedy: `Use another path: a component of ${at('leases')} is a file, not a directory.`,
+      remedy: mentioning(at('leases')),
     });
   });
 });

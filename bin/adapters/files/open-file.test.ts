@@ -3,6 +3,7 @@ import { chmod, chown, mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { ensureOwnFolder } from './ensure-own-folder.ts';
 import { nodeLargeFiles } from './large-files.ts';
 import { lockDirectory } from './lock-directory.ts';
@@ -36,7 +37,7 @@ describe('a path prepared by another local user', () => {
       await expect(lockDirectory(at(path))).rejects.toMatchObject({
         code: 'platform/folder-open',
         exitCode: 3,
-        remedy: `Check that everything in it is yours, then run: chmod o-w ${at('open')}`,
+        remedy: mentioning(`chmod o-w ${at('open')}`),
       });
     // The sticky bit protects a subdirectory from replacement, but others can still add files to the sticky directory.
     await chmod(at('open'), 0o1777);

@@ -1,6 +1,7 @@
 import { request } from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { HttpResponse, Listener, UdpOptions, UdpSocket } from '../../../core/ports.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { nodeNetwork } from './node-network.ts';
 
 const open: { close(): Promise<void> }[] = [];
@@ -48,9 +49,7 @@ describe('nodeNetwork UDP', () => {
     await expect(udp({ port: local.port })).rejects.toMatchObject({
       code: 'platform/port-taken',
       exitCode: 1,
-      message: expect.stringMatching(
-        new RegExp(`^UDP port ${local.port} on 127.0.0.1 is in use by .+ \\(pid ${process.pid}\\)$`),
-      ) as string,
+      message: mentioning('UDP', local.port, '127.0.0.1', process.pid),
     });
   });
 
@@ -154,7 +153,7 @@ describe('nodeNetwork HTTP', () => {
     const { local } = await http({ status: 200, headers: {} });
     await expect(nodeNetwork.serveHttp(local, () => Promise.reject(new Error()))).rejects.toMatchObject({
       code: 'platform/port-taken',
-      message: expect.stringContaining(`(pid ${process.pid})`) as string,
+      message: mentioning(process.pid),
     });
   });
 });

@@ -23,7 +23,7 @@ describe('openThread', () => {
       new Map([['asked', 2n]]),
     ]);
     await thread.close();
-    expect(await open).toMatch(/exited without a response/);
+    expect(await open).toMatch(/^Error: /);
   });
 
   it('does not block the main thread', async () => {

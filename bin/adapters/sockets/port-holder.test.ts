@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { UdpSocket } from '../../../core/ports.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { openPortFault } from './open-port-fault.ts';
 import { parseSocketTable, portHolder } from './port-holder.ts';
 import { openUdp } from './udp/open-udp.ts';
@@ -42,7 +43,7 @@ describe('openPortFault', () => {
     expect(await openPortFault(systemError('EACCES'), details)).toMatchObject({
       code: 'platform/port-forbidden',
       exitCode: 1,
-      message: 'Permission denied opening UDP port 67 on 10.0.0.2',
+      message: mentioning('UDP', 67, '10.0.0.2'),
       remedy: expect.stringContaining('CAP_NET_BIND_SERVICE') as string,
     });
   });

@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { parseTalosconfig, renderSecretsFile, talosRoles } from '../../../talos/index.ts';
 import { smallSecrets } from '../../../talos/testing/small-secrets.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const rackFile = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
@@ -69,7 +70,7 @@ describe('offline credential commands', () => {
       clock.now = now;
       expect(refused).toMatchObject({
         exitCode: 3,
-        said: expect.stringMatching(/not valid until 2026-.* reads 2023-.*talos\/authority-not-begun/s) as string,
+        said: mentioning('2026-01-01T00:00:00.000Z', 2023, 'talos/authority-not-begun'),
       });
       expect(await files.readText(path)).toBe(good);
     }
@@ -117,7 +118,7 @@ describe('offline credential commands', () => {
     await run('secrets', 'import', 'rack.yaml', 'secrets.yaml');
     await files.writeAtomically(path, before, 0o600);
     const { exitCode, said } = await run(what, 'rack.yaml', '--merge');
-    expect([exitCode, said]).toEqual([0, expect.stringMatching(new RegExp(`^${path} \\(context .*${rack}\\)\\n$`))]);
+    expect([exitCode, said]).toEqual([0, mentioning(path, rack)]);
     const after = parse((await files.readText(path)) ?? '') as Record<string, unknown>;
     const names = JSON.stringify(after['clusters'] ?? after['contexts']);
     expect([names.includes('other'), names.includes(rack)]).toEqual([true, true]);
@@ -132,7 +133,7 @@ describe('offline credential commands', () => {
     await run('kubeconfig', 'rack.yaml', '--days', '7');
     const table = await run('certs', 'rack.yaml');
     expect(table.exitCode).toBe(2);
-    expect(table.said.split('\n')[1]).toMatch(/^kubeconfig: client of user \S+ +2026-01-08 +7 +ends-soon$/);
+    expect(table.said.split('\n')[1]).toMatch(/^kubeconfig.* 2026-01-08 +7 +ends-soon$/);
     const list = JSON.parse((await run('certs', 'rack.yaml', '-o', 'json')).said) as { items: { verdict: string }[] };
     expect(list.items.map(({ verdict }) => verdict).filter((verdict) => verdict !== 'good')).toEqual(['ends-soon']);
     expect(list.items).toHaveLength(8);

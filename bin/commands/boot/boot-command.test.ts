@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Event } from '../../../core/event.ts';
 import type { MacAddress } from '../../../core/values/mac-address.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const mac = '52:54:00:00:00:01' as MacAddress;
@@ -31,7 +32,7 @@ describe('rackwright boot trace', () => {
   });
 
   it('reports that no boot is recorded, and how to record one', async () => {
-    expect(await run()).toMatchObject({ exitCode: 0, out: 'No boots recorded yet.\n' });
+    expect(await run()).toMatchObject({ exitCode: 0, out: expect.stringMatching(/^.+\n$/) as string });
     expect(await run('cp-1')).toMatchObject({
       exitCode: 4,
       err: expect.stringContaining('rackwright doctor') as string,
@@ -50,14 +51,14 @@ describe('rackwright boot trace', () => {
       const { exitCode, out } = await run(name);
       expect(exitCode).toBe(0);
       expect(out.split('\n').slice(0, 4)).toEqual([
-        `cp-1 (${mac}) via uefi-pxe`,
-        '  2025-12-31T23:59:00Z  uefi-pxe (x64 UEFI) sent discover to port 67 and was offered a boot file',
-        '  2025-12-31T23:59:04Z  uefi-pxe (x64 UEFI) sent discover to port 67 and was offered a boot file',
-        '  stalled since 2025-12-31T23:59:04Z',
+        mentioning('cp-1', mac, 'uefi-pxe'),
+        mentioning('2025-12-31T23:59:00Z', 'uefi-pxe', 'x64 UEFI', 67),
+        mentioning('2025-12-31T23:59:04Z', 'uefi-pxe', 'x64 UEFI', 67),
+        expect.stringMatching(/^\D+2025-12-31T23:59:04Z$/),
       ]);
       expect(out).toContain('PXE-E16');
     }
-    expect((await run('cp-2')).err).toContain('Boots are recorded for: cp-1.');
+    expect((await run('cp-2')).err).toMatch(mentions('cp-2', 'cp-1', 'bin/no-such-boot'));
     const { items } = JSON.parse((await run('-o', 'json')).out) as { items: { stall: { shows: string } }[] };
     expect(items.map(({ stall }) => stall.shows)).toEqual([expect.stringContaining('PXE-E16')]);
   });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const rackFile = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
@@ -76,7 +77,7 @@ describe('rackwright dhcp print', () => {
     it('warns about skipped machines when one iPXE binary is missing', async () => {
       await place('/usr/lib/ipxe/undionly.kpxe');
       const { exitCode, out, err } = await run(...argv);
-      expect([exitCode, err]).toEqual([0, expect.stringContaining('Skipping machines that need snponly.efi')]);
+      expect([exitCode, err]).toEqual([0, mentioning('snponly.efi', '--ipxe')]);
       expect(out).toContain('undionly.kpxe');
     });
 
@@ -85,15 +86,15 @@ describe('rackwright dhcp print', () => {
       const { exitCode, out, err } = await run(...argv, ...more);
       expect([exitCode, out]).toEqual([4, '']);
       expect(err).toContain('bin/no-ipxe-to-print');
-      expect(err).toMatch(/undionly\.kpxe, snponly\.efi[\s\S]*package ipxe[\s\S]*boot\.ipxe[\s\S]*--ipxe/);
+      expect(err).toMatch(mentions('undionly.kpxe, snponly.efi', 'boot.ipxe', '--ipxe'));
     });
   });
 
   it.each([
     ['no address', ['--for', 'kea', 'rack.yaml'], '--server'],
     ['an unknown DHCP server', ['--for', 'bind', 'rack.yaml'], 'bind'],
-    ['an invalid address', ['--for', 'kea', '--server', 'me'], 'must be an IPv4 address'],
-    ['an unsupported architecture', ['--for', 'kea', '--arch', 'z80'], 'must be amd64'],
+    ['an invalid address', ['--for', 'kea', '--server', 'me'], 'IPv4'],
+    ['an unsupported architecture', ['--for', 'kea', '--arch', 'z80'], 'amd64,arm64'],
     ['a missing rack file', ['--for', 'kea', 'no.yaml'], 'no.yaml'],
   ])('refuses %s with exit code 4', async (_, argv, message) => {
     const { exitCode, out, err } = await run(...argv);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
 import { Journal } from '../../../core/journal/journal.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const journalPath = '/state/journal.jsonl';
@@ -25,15 +26,19 @@ it('records one network boot request for an installed machine', async () => {
   await journal.append({ type: 'step.confirmed', step: 'install/cp-1' });
   expect(await netboot('cp-1', '--dry-run')).toMatchObject({ exitCode: 2 });
   expect(await requestCount()).toBe(0);
-  expect((await netboot('cp-1')).out).toContain('cp-1 will boot Talos from the network on its next boot request');
-  expect((await netboot('cp-1')).out).toContain('already');
+  const [first, second] = [await netboot('cp-1'), await netboot('cp-1')];
+  expect([first, second]).toMatchObject([
+    { exitCode: 0, out: mentioning('cp-1') },
+    { exitCode: 0, out: mentioning('cp-1') },
+  ]);
+  expect(second.out).not.toBe(first.out);
   expect(await requestCount()).toBe(1);
 });
 
 it('changes nothing for a machine that is not installed', async () => {
   expect(await netboot('cp-1')).toMatchObject({
     exitCode: 0,
-    out: expect.stringContaining('is not installed') as string,
+    out: mentioning('cp-1'),
   });
   expect(await requestCount()).toBe(0);
 });
@@ -43,7 +48,7 @@ it('refuses a machine that was removed while unreachable', async () => {
   await journal.append({ type: 'machine.removed', machine: 'cp-1', macs: ['3c:ec:ef:00:00:01'] });
   expect(await netboot('cp-1')).toMatchObject({
     exitCode: 3,
-    err: expect.stringContaining('wipe its disk, then rackwright node release') as string,
+    err: mentioning('rackwright node release'),
   });
   expect(await requestCount()).toBe(0);
 });

@@ -5,6 +5,7 @@ import type { StampedEvent } from '../../../core/event.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import type { MemoryFiles } from '../../../test/fakes/memory-files.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 import type { World } from '../../session/world.ts';
 
@@ -42,7 +43,7 @@ describe('the journal and watch commands', () => {
   it('report an intact journal as text and as JSON', async () => {
     const words = await run('journal', 'verify', 'rack.yaml');
     expect(words).toMatchObject({ exitCode: 0, err: '' });
-    expect(words.out).toMatch(/journal\.jsonl is intact: 5 entries; last hash [0-9a-f]{64}\n$/);
+    expect(words.out).toMatch(/journal\.jsonl.* 5 .*[0-9a-f]{64}/);
     const data = await run('journal', 'verify', 'rack.yaml', '-o', 'json');
     expect(JSON.parse(data.out)).toMatchObject({ isWhole: true, entries: 5, voidedLines: 0 });
   });
@@ -52,7 +53,7 @@ describe('the journal and watch commands', () => {
     await files.writeAtomically(journalPath, text.replace('install/cp-2', 'install/cp-9'), 0o600);
     const verified = await run('journal', 'verify', 'rack.yaml');
     expect([verified.exitCode, verified.out]).toEqual([1, '']);
-    expect(verified.err).toMatch(/corrupt at line 3: hash mismatch/);
+    expect(verified.err).toMatch(mentions('journal.jsonl', 3, 'core/journal-broken'));
     const shown = await run('journal', 'show', 'rack.yaml');
     expect(shown.exitCode).toBe(1);
     expect(shown.out).toMatch(/install\/cp-1 started/);
@@ -73,13 +74,11 @@ describe('the journal and watch commands', () => {
   it('compact a journal, leaving it intact and equivalent', async () => {
     const { exitCode, out } = await run('journal', 'compact', 'rack.yaml');
     expect(exitCode).toBe(0);
-    expect(out).toMatch(/Nothing to compact .*5 entries/);
+    expect(out).toMatch(/^(?!.*until).*journal\.jsonl.*\b5\b/);
     for (let at = 0; at < 5; at++) {
       await (await Journal.open(journalPath, world)).append({ type: 'run.ended', outcome: 'again' });
     }
-    expect((await run('journal', 'compact', 'rack.yaml')).out).toMatch(
-      /from 10 to \d+ entr.*; the original is archived in .*until-10/,
-    );
+    expect((await run('journal', 'compact', 'rack.yaml')).out).toMatch(/\b10\b.*\b\d+\b.*until-10/);
     expect((await run('journal', 'verify', 'rack.yaml')).exitCode).toBe(0);
     const journal = await Journal.open(journalPath, world);
     expect(journal.pastOf('install/cp-1')).toEqual({ uncertain: false, confirmed: true, memory: { bootMark: 'b1' } });

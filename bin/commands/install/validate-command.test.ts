@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const rackFile = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
@@ -14,8 +15,8 @@ describe('rackwright validate', () => {
 
   it('validates rack.yaml offline and lists missing files', async () => {
     const { exitCode, out } = await run(rackFile);
-    expect([exitCode, out]).toEqual([0, expect.stringMatching(/^rack\.yaml is valid: .*3 control planes/)]);
-    expect(out).toContain('missing file: flux-install.yaml');
+    expect([exitCode, out]).toEqual([0, mentioning('rack.yaml', 'rack-7', 3, 0)]);
+    expect(out).toMatch(mentions('flux-install.yaml'));
   });
 
   it('reports the location of an error and exits with 4', async () => {

@@ -5,6 +5,7 @@ import { type Disk, machineIdOf } from '../../../core/machines/machine.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { inventoryPath, openInventory } from '../../../rack/index.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const example = readFileSync('examples/three-nodes/rack.yaml', 'utf8');
@@ -67,6 +68,6 @@ describe('node accept', () => {
     await see('S-1');
     expect((await accept('--yes', '--address', '10.20.0.11')).exitCode).toBe(4);
     await accept('--yes', '--name', 'big-1');
-    expect((await accept('--yes')).err).toContain('belongs to big-1');
+    expect((await accept('--yes')).err).toMatch(mentions('big-1'));
   });
 });

@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { Journal, type JournalRecord } from '../../../core/journal/journal.ts';
 import { rackMemory } from '../../../rack/index.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const journalPath = '/state/journal.jsonl';
@@ -37,22 +38,23 @@ describe('node release', () => {
       { type: 'machine.frozen', machine: 'cp-2', reason: 'it boots in circles' },
     );
     const first = await release('cp-2');
-    expect(first).toMatchObject({ exitCode: 0, out: expect.stringMatching(/^Released cp-2/) as string });
-    expect(first.out).toContain(`${old} is still held:`);
-    expect((await release('cp-2')).out).toMatch(/^cp-2 is not held; nothing was changed/);
+    expect(first).toMatchObject({ exitCode: 0, out: mentioning('cp-2') });
+    expect(first.out).toMatch(mentions(old, 'rackwright node release cp-2'));
+    expect(await release('cp-2')).toMatchObject({ exitCode: 0, out: expect.not.stringContaining(first.out) as string });
     expect(await heldOf()).toEqual([old]);
-    expect((await release('cp-2', '--mac', '3C-EC-EF-00-00-01')).out).toMatch(`Released cp-2 (${old})`);
+    expect((await release('cp-2', '--mac', '3C-EC-EF-00-00-01')).out).toMatch(mentions('cp-2', old));
     expect(await heldOf()).toEqual([]);
   });
 
   it('releases a removed machine by name after it has left the rack file', async () => {
     await remember({ type: 'machine.removed', machine: 'big-1', macs: [old] });
-    expect((await release('big-1')).out).toBe(`Released big-1 (${old}); it can boot from the network again.\n`);
+    expect((await release('big-1')).out).toMatch(mentions('big-1', old));
     expect(await heldOf()).toEqual([]);
   });
 
   it('changes nothing for a machine that is not held, and refuses an unknown one', async () => {
-    expect((await release('cp-1')).out).toBe('cp-1 is not held; nothing was changed.\n');
+    expect(await release('cp-1')).toMatchObject({ exitCode: 0, out: mentioning('cp-1') });
+    expect(await heldOf()).toEqual([]);
     expect(await release('nobody')).toMatchObject({ exitCode: 4 });
   });
 });

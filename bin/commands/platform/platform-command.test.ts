@@ -9,6 +9,7 @@ import type { Artifact } from '../../../cluster/index.ts';
 import type { HttpDownloadCall } from '../../../core/ports.ts';
 import { rackText } from '../../../test/catalog/rack-text.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const [aa, cc] = ['a'.repeat(64), 'c'.repeat(64)];
@@ -54,16 +55,12 @@ it('pins no chart, manifest or image that differs from its release unless truste
   await world.files.writeAtomically('/work/pins.yaml', '', 0o644);
   const pins = () => world.files.readText('/work/pins.yaml');
   expect(await runCli(['platform', 'pin'], world)).toBe(3);
-  for (const differing of [
-    `cert-manager:v1.20.2 is sha256:${aa}`,
-    'experimental-install.yaml is',
-    'webhook:v1.20.2 is',
-  ])
-    expect(world.said.err.replaceAll(/\s+/g, ' ')).toContain(differing);
+  expect(world.said.err).toMatch(mentions('cert-manager:v1.20.2', `sha256:${aa}`));
+  for (const differing of ['experimental-install.yaml', 'webhook:v1.20.2']) expect(world.said.err).toContain(differing);
   expect(await pins()).toBe('');
 
   expect(await runCli(['platform', 'pin', '--trust'], world)).toBe(0);
-  expect(world.said.out).toMatch(/^Trusted: \S+cert-manager:v1.20.2 is/m);
+  expect(world.said.out).toMatch(mentions('cert-manager:v1.20.2'));
   expect(await pins()).toContain(`cert-manager:v1.20.2: sha256:${aa}`);
   expect(await pins()).not.toContain('github.com/clastix');
   expect(await runCli(['platform', 'pin'], world)).toBe(0);
@@ -76,9 +73,9 @@ it('does not mistake the Cozystack installer for Flux', async () => {
 });
 
 it.each([
-  ['v2.7.5', 'it contains Flux v2.7.5'],
-  ['v2.10.0', 'it has no kustomize-controller'],
-])('refuses the source-controller of Flux %s alone, for %s', async (version, why) => {
+  ['v2.7.5', 'v2.7.5'],
+  ['v2.10.0', 'kustomize-controller'],
+])('refuses the source-controller of Flux %s alone, naming %s', async (version, why) => {
   const metadata = { name: 'source-controller', labels: { 'app.kubernetes.io/version': version } };
   const world = await worldWith(JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata }));
   expect(await runCli(['platform', 'images'], world)).toBe(4);
@@ -90,7 +87,7 @@ it('refuses a rack file whose pin file is missing instead of falling back to tag
   const text = rackText({ platform: { profile: 'minimal', pins: { file: 'pins.yaml' } } });
   await world.files.writeAtomically('/work/rack.yaml', text, 0o644);
   expect(await runCli(['platform', 'render'], world)).toBe(4);
-  expect(world.said.err).toContain('pins.yaml is missing');
+  expect(world.said.err).toMatch(mentions('platform.pins.file', 'pins.yaml'));
 });
 
 it.each([

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const rackFile = `
@@ -64,16 +65,16 @@ describe('rackwright service new', () => {
   });
 
   it.each([
-    ['postgres Orders', /name: must be .*lower-case/],
-    [`postgres ${'a'.repeat(21)}`, /name: must be at most 20 /],
-    ['postgres ../../etc', /name: must be/],
-    ['oracle orders', /kind: unknown kind oracle; allowed: postgres, /],
-    ['postgres orders --set size=20', /--set size: must be a quantity such as 10Gi/],
-    ['postgres orders --set size=0Gi --set cpu=lots', /--set size: .*\n.*--set cpu: must be/],
-    ['postgres orders --set replicas=3', /--set replicas: must be 1 or 2/],
-    ['postgres orders --set constructor=1', /--set constructor: postgres has no such value; allowed: replicas, /],
-    ['balancer web --set targets=web:80', /platform\.serviceAddresses: is empty/],
-    ['kafka events', /platform: does not include kafka-operator; allowed: kafka-operator under platform\.with/],
+    ['postgres Orders', mentions('name:', 20)],
+    [`postgres ${'a'.repeat(21)}`, mentions('name:', 20)],
+    ['postgres ../../etc', mentions('name:', 20)],
+    ['oracle orders', mentions('kind:', 'oracle', 'postgres, ')],
+    ['postgres orders --set size=20', mentions('--set size:', '10Gi')],
+    ['postgres orders --set size=0Gi --set cpu=lots', mentions('--set size:', '--set cpu:')],
+    ['postgres orders --set replicas=3', mentions('--set replicas:', 1, 2)],
+    ['postgres orders --set constructor=1', mentions('--set constructor:', 'replicas, ')],
+    ['balancer web --set targets=web:80', mentions('platform.serviceAddresses:')],
+    ['kafka events', mentions('platform:', 'kafka-operator', 'platform.with')],
   ])('refuses %s, names the invalid argument and writes nothing', async (what, words) => {
     await newTenant();
     const before = written();
@@ -91,7 +92,7 @@ describe('rackwright service new', () => {
   it('warns when the user’s kustomization.yaml does not list the folder', async () => {
     await world.files.writeAtomically('/work/fleet/lab/kustomization.yaml', 'resources:\n- platform\n', 0o644);
     await newTenant();
-    expect(world.said.out).toContain('add `- tenants/shop/tenant` to its resources');
+    expect(world.said.out).toMatch(mentions('kustomization.yaml', '- tenants/shop/tenant'));
   });
 
   it('lists the available services and what the others are missing', async () => {

@@ -7,6 +7,7 @@ import { machineIdOf } from '../../../core/machines/machine.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { inventoryPath, openInventory } from '../../../rack/index.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const mac = parseMac('3c:ec:ef:6a:10:44')!;
@@ -50,8 +51,8 @@ it('every command knows an installed machine that a class selected by its name',
   const { exitCode, out } = await run('describe', 'machine', 'storage-4', 'rack.yaml', '--cached');
   expect([exitCode, out]).toEqual([0, expect.stringMatching(/^Name: +storage-4$/m)]);
   expect(out).not.toMatch(/held/i);
-  expect(await run('netboot', 'once', 'rack.yaml', 'storage-4')).toMatchObject({
-    exitCode: 0,
-    out: expect.stringContaining('storage-4 will boot Talos from the network on its next boot request') as string,
-  });
+  const requested = await run('netboot', 'once', 'rack.yaml', 'storage-4');
+  expect(requested).toMatchObject({ exitCode: 0, out: mentioning('storage-4') });
+  // Only for an installed machine is the request recorded, so that a second one finds it pending.
+  expect((await run('netboot', 'once', 'rack.yaml', 'storage-4')).out).not.toBe(requested.out);
 });

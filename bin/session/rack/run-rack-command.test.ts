@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { directoryLocked } from '../../adapters/platform-faults.ts';
 import { runCli } from '../../run-cli.ts';
 import type { World } from '../world.ts';
@@ -27,19 +28,19 @@ describe('the verbosity of a rack command', () => {
   it('shows progress and the outcome by default', async () => {
     const { all } = await up();
     expect(all).toContain('rackwright up rack.yaml');
-    expect(all).toContain('Process 4711 holds the lock');
+    expect(all).toMatch(mentions(4711, 'platform/held-by-another'));
     expect(all).not.toContain('EEXIST');
   });
 
   it('shows only errors with -q', async () => {
     const { all } = await up('-q');
-    expect(all).toContain('Process 4711 holds the lock');
+    expect(all).toMatch(mentions(4711, 'platform/held-by-another'));
     expect(all).not.toContain('rackwright up rack.yaml');
   });
 
   it('shows every event and the causes of a fault with -v', async () => {
     const { err } = await up('-v');
-    expect(err).toContain('cause Error: EEXIST');
+    expect(err).toContain('Error: EEXIST');
     const events = err
       .split('\n')
       .flatMap((line) => (line.startsWith('{') ? [JSON.parse(line) as { type: string }] : []));

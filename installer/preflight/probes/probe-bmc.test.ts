@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HttpResult } from '../../../core/ports.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { probeBmc } from './probe-bmc.ts';
 
@@ -40,7 +41,7 @@ const pong = Uint8Array.of(6, 0, 0xff, 6, 0, 0, 0x11, 0xbe, 0x40, 0, 0, 16);
 describe('probeBmc', () => {
   it('reads the Redfish service root without credentials or certificate verification', async () => {
     const { answer, asked: requests } = await probe(root('{"RedfishVersion":"1.15.0"}'));
-    expect(answer).toEqual({ kind: 'answers', address, why: 'Redfish 1.15.0' });
+    expect(answer).toEqual({ kind: 'answers', address, why: mentioning('1.15.0') });
     expect(requests).toContainEqual({ method: 'GET', url: 'https://10.1.0.11/redfish/v1/', anyCertificate: true });
   });
 
@@ -51,7 +52,7 @@ describe('probeBmc', () => {
 
   it('accepts an IPMI presence pong when there is no Redfish', async () => {
     const { answer, asked: requests } = await probe(root('', 404), pong);
-    expect(answer).toEqual({ kind: 'answers', address, why: 'IPMI; Redfish: status 404' });
+    expect(answer).toEqual({ kind: 'answers', address, why: mentioning('IPMI', 404) });
     expect(requests).toContainEqual(['0600ff06000011be80000000', 623]);
   });
 
@@ -65,7 +66,7 @@ describe('probeBmc', () => {
     const { answer } = await probe(https, ping, from);
     expect(answer).toMatchObject({
       kind: 'silent',
-      why: expect.stringMatching(/^no Redfish \(.+\) and no IPMI$/) as string,
+      why: mentioning('IPMI'),
     });
   });
 });

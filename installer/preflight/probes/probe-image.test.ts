@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defineFault } from '../../../core/fault.ts';
 import type { FetchHttp, HttpResult } from '../../../core/ports.ts';
 import { SecretText } from '../../../core/values/secret-text.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { firstHostOf, parseReference, probeImage } from './probe-image.ts';
 
 const unreachable = defineFault<{ url: string }>('test/probe-image-silent', {
@@ -60,14 +61,14 @@ describe('probeImage', () => {
     });
     expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({
       kind: 'missing',
-      says: 'ghcr.io returned 404',
+      says: mentioning('ghcr.io', 404),
     });
     expect(requests).toHaveLength(3);
   });
 
   it.each([
     ['the registry is unreachable', {}, /is silent/],
-    ['access is denied', { status: 403 }, /ghcr.io returned 403/],
+    ['access is denied', { status: 403 }, mentions('ghcr.io', 403)],
     ['the challenge is not understood', { status: 401, headers: { 'www-authenticate': 'Basic realm="x"' } }, /401/],
   ])('is inconclusive when %s', async (_what, answer, why) => {
     const { ask: fetchAnswer } = registry(

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FetchPinned, HttpResult, PinnedCall } from '../../../core/ports.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { redfishPower } from './redfish-power.ts';
 
 const uuid = '4c4c4544-0051-3010-8052-b4c04f4e3732';
@@ -196,7 +197,7 @@ describe('redfishPower', () => {
 
   it('verifies the override, tries the next variant and reports a failure', async () => {
     const { power, sent } = board({ onPatch: () => 200 });
-    await expect(power().bootFromNetworkOnce(signal)).rejects.toThrow(/accepted the request but did not apply it/);
+    await expect(power().bootFromNetworkOnce(signal)).rejects.toThrow(mentions('the board', 'BMC'));
     expect(sent.map((one) => one.includes('BootSourceOverrideMode'))).toEqual([true, false]);
   });
 });

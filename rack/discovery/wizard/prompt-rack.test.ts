@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { emptyRack, observe } from '../../../core/machines/rack.ts';
 import { observationOf } from '../../../installer/preflight/testing/healthy-rack.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { parseRackFile } from '../../file/parse-rack-file.ts';
 import { renderStarter } from '../render-starter.ts';
 import { promptRack } from './prompt-rack.ts';
@@ -73,17 +74,20 @@ describe('the wizard', () => {
   });
 
   it.each([
-    [0, '1 2 3 4', 'At least one machine must remain.'],
-    [1, '1 2 2', 'Choose an odd number of control planes.'],
-    [1, '7', '7 is not the number of an included machine.'],
-    [2, '', 'An answer is required.'],
-    [2, '0', 'Enter a number from 1 to 2.'],
-    [7, '10.0.0.1', '10.0.0.1 is already used by this host.'],
-    [8, '10.0.0.8', '10.0.0.10 is already used by the VIP.'],
-    [8, '10.0.0.253', '10.0.0.255 is not a host address in 10.0.0.0/24.'],
-  ])('repeats question %i after "%s"', async (at, slip, why) => {
+    [0, '1 2 3 4', []],
+    [1, '1 2 2', []],
+    [1, '7', [7]],
+    [2, '', []],
+    [2, '0', [1, 2]],
+    [7, '10.0.0.1', ['10.0.0.1']],
+    [8, '10.0.0.8', ['10.0.0.10', 'VIP']],
+    [8, '10.0.0.253', ['10.0.0.255', '10.0.0.0/24']],
+  ])('repeats question %i after "%s"', async (at, slip, values) => {
     const { said, spec } = await sit(usual.toSpliced(at, 0, slip));
-    expect(said).toContain(why);
+    const { said: saidWithoutSlip } = await sit(usual);
+    const objections = said.filter((line) => !saidWithoutSlip.includes(line));
+    expect(objections).toHaveLength(1);
+    for (const value of values) expect(objections[0]).toMatch(mentions(value));
     expect(spec).toEqual((await sit(usual)).spec);
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkPatches, installerExtensions, kernelModules } from '../../../talos/index.ts';
 import { rackText } from '../../../test/catalog/rack-text.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { loadRackFile } from '../load-rack-file.ts';
 
 const load = (keys: object) =>
@@ -14,27 +15,39 @@ const here = served('oci://10.0.0.1:5000/platform');
 
 describe('platform section of a rack file', () => {
   it.each([
-    ['a pod subnet that is too small', { ...full, cluster: { podSubnet: '10.244.0.0/21' } }, /\/20 or larger/],
-    ['a subnet that Kube-OVN reserves', { ...full, cluster: { serviceSubnet: '100.64.0.0/20' } }, /overlaps 100\.64/],
+    [
+      'a pod subnet that is too small',
+      { ...full, cluster: { podSubnet: '10.244.0.0/21' } },
+      mentions('cluster.podSubnet', '/20'),
+    ],
+    [
+      'a subnet that Kube-OVN reserves',
+      { ...full, cluster: { serviceSubnet: '100.64.0.0/20' } },
+      mentions('cluster.serviceSubnet', '100.64.0.0/16'),
+    ],
     [
       'no schedulable node',
       { cluster: { scheduleOnControlPlanes: false } },
-      /no schedulable node for platform component cert-manager/,
+      mentions('cluster.scheduleOnControlPlanes', 'cert-manager'),
     ],
     [
       'a mirror for charts but not for manifests',
       { platform: { profile: 'distro', source: { charts: 'oci://a.lab/b' } } },
-      /from the internet/,
+      mentions('platform.source', 'gateway-api'),
     ],
-    ['a served source with a hostname instead of an IP address', served('oci://laptop/platform'), /cannot be served/],
-    ['a served source without components', { ...here, platform: { profile: 'none' } }, /nothing to serve/],
-    ['Cozystack and a different DNS domain', { ...cozy, cluster: {} }, /allowed: cozy\.local/],
-    ['Cozystack and flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, /installs its own CNI/],
-    ['Cozystack and a Flux source', { ...cozy, ...here }, /allowed: no source/],
+    [
+      'a served source with a hostname instead of an IP address',
+      served('oci://laptop/platform'),
+      mentions('flux.source.url'),
+    ],
+    ['a served source without components', { ...here, platform: { profile: 'none' } }, mentions('flux.source.served')],
+    ['Cozystack and a different DNS domain', { ...cozy, cluster: {} }, mentions('cluster.dnsDomain', 'cozy.local')],
+    ['Cozystack and flannel', { ...cozy, cluster: { ...cozy.cluster, cni: 'flannel' } }, mentions('cluster.cni')],
+    ['Cozystack and a Flux source', { ...cozy, ...here }, mentions('flux.source:')],
     [
       'values that Cozystack would ignore',
       { ...cozy, platform: { ...cozy.platform, values: { cilium: {} } } },
-      /single set of values/,
+      mentions('platform.values'),
     ],
   ])('is rejected with %s', async (_, keys, message) => {
     await expect(load(keys)).rejects.toThrow(message);

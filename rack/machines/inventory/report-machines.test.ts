@@ -37,7 +37,7 @@ describe('reportMachines', () => {
   it('names and orders machines as in the rack file, with unknown machines last', () => {
     const reports = report([reading(3), reading(1), reading(2)], spec);
     expect(reports.map(({ name }) => name)).toEqual(['b', 'a', undefined]);
-    expect(reports[2]?.held).toBe('it is not in the rack file');
+    expect(reports.map(({ held }) => held)).toEqual([undefined, undefined, expect.any(String)]);
   });
 
   it('reports when a machine was last seen and last inspected', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { addressesNearby, addressesToScan, subnetScan } from './scan-subnets.ts';
 
@@ -18,11 +19,11 @@ describe('addressesToScan', () => {
   });
 
   it.each([
-    ['8.8.8.0/24', /public/],
-    ['172.32.0.0/24', /public/],
-    ['9.255.255.0/24', /public/],
-    ['192.168.0.0/15', /public|too many/],
-    ['10.0.0.0/19', /8192 addresses/],
+    ['8.8.8.0/24', mentions('8.8.8.0/24')],
+    ['172.32.0.0/24', mentions('172.32.0.0/24')],
+    ['9.255.255.0/24', mentions('9.255.255.0/24')],
+    ['192.168.0.0/15', mentions('192.168.0.0/15', 131_072)],
+    ['10.0.0.0/19', mentions('10.0.0.0/19', 8192)],
   ])('requires confirmation for %s', (range, message) => {
     expect(() => scanOf(range)).toThrow(message);
     expect(() => scanOf(range, '10.9.9.0/24')).toThrow(message);

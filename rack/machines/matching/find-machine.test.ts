@@ -4,6 +4,7 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import { type Machine, machineIdOf, type TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type MacAddress, parseMac } from '../../../core/values/mac-address.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { machineFinder } from './find-machine.ts';
 
 const mac = (last: number): MacAddress => parseMac(`52:54:00:00:00:0${last}`)!;
@@ -74,7 +75,7 @@ describe('machineFinder', () => {
     await expect(find({ '10.0.0.11': answer('10.0.0.11', mac(9)) }).found).rejects.toMatchObject({
       code: 'installer/no-answer',
       kind: 'environment',
-      message: 'a different machine (52:54:00:00:00:09) responds at 10.0.0.11',
+      message: mentioning(mac(9), '10.0.0.11'),
     });
   });
 

@@ -3,6 +3,7 @@ import type { Link, TalosObservation } from '../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { exampleRequest, exampleSpec } from '../../../talos/testing/example-request.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { resolveLinks } from './resolve-links.ts';
 
 const mac = (last: number) => parseMac(`52:54:00:00:00:0${last}`)!;
@@ -54,26 +55,22 @@ describe('resolveLinks', () => {
   });
 
   it.each<[string, object, RegExp]>([
-    ['a bond port is missing', bond([{ mac: mac(9) }]), /network\.bond\.members\[0\] of node-1 matches no link/],
+    ['a bond port is missing', bond([{ mac: mac(9) }]), mentions('network.bond.members[0]', 'node-1')],
     [
       'a bond has the wrong number of ports',
       bond([{ driver: 'mlx5_core' }], { count: 3 }),
-      /requires 3 ports, but matches 2/,
+      mentions('network.bond', 3, 2),
     ],
-    [
-      'an additional link matches two ports',
-      { links: [{ driver: 'mlx5_core' }] },
-      /network\.links\[0\] of node-1 matches 2 links/,
-    ],
+    ['an additional link matches two ports', { links: [{ driver: 'mlx5_core' }] }, /network\.links\[0\].*node-1.* 2 /],
     [
       'an additional link carries the machine address',
       { links: [{ name: 'eno1' }] },
-      /matches eno1, which is already the link with/,
+      /network\.links\[0\].*node-1.*eno1/,
     ],
     [
       'an additional link is in the bond',
       { ...bond([{ driver: 'mlx5_core' }]), links: [{ mac: mac(3) }] },
-      /matches enp65s0f0, which is already network\.bond\.members\[0\]/,
+      /network\.links\[0\].*enp65s0f0.*network\.bond\.members\[0\]/,
     ],
   ])('fails and lists the available links when %s', (_what, network, says) => {
     expect(() => choose(network)).toThrow(

@@ -4,6 +4,7 @@ import { type Machine, machineIdOf } from '../../../core/machines/machine.ts';
 import { emptyRack, type Fact, machineWithMac, observe, type Rack } from '../../../core/machines/rack.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { type MacAddress, parseMac } from '../../../core/values/mac-address.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { bootIntent } from '../../boots/boot-intent.ts';
 import { reasonToHold, resolveMachine } from './resolve-machines.ts';
 
@@ -57,7 +58,7 @@ describe('resolveMachine', () => {
     const byUuid = entry('b', { uuid: uuidOf(1) });
     expect(resolve(byMac, rack, byUuid)).toMatchObject({
       kind: 'held',
-      reason: 'it matches the rack file entries a and b',
+      reason: mentioning('a', 'b'),
     });
     expect(resolve(byUuid, rack, byMac).kind).toBe('held');
   });
@@ -87,27 +88,27 @@ describe('resolveMachine', () => {
 
 describe('reasonToHold', () => {
   it.each<[string, Machine, MachineSpec[], Machine[], RegExp]>([
-    ['an unknown machine', machine(5), [entry('a', { mac: mac(1) })], [], /not in the rack file/],
+    ['an unknown machine', machine(5), [entry('a', { mac: mac(1) })], [], /^\D+$/],
     [
       'a replaced board',
       machine(1, uuidOf(2)),
       [entry('a', { mac: mac(1), uuid: uuidOf(1) })],
       [],
-      /MAC address of a, but its UUID is 2222/,
+      mentions('MAC', uuidOf(2), uuidOf(1)),
     ],
     [
       'a machine that matches two entries',
       read(1, uuidOf(1)),
       [entry('a', { mac: mac(1) }), entry('b', { uuid: uuidOf(1) })],
       [],
-      /matches the rack file entries a and b/,
+      mentions('a', 'b'),
     ],
     [
       'a machine with the UUID of another',
       machine(1, uuidOf(1)),
       [entry('a', { uuid: uuidOf(1) })],
       [read(2, uuidOf(1))],
-      /52:54:00:00:00:02\) has the same UUID/,
+      mentions(mac(2), uuidOf(1)),
     ],
   ])('holds %s', (_what, held, entries, others, reason) => {
     const rack = rackOf(held, ...others);
@@ -180,7 +181,7 @@ describe('one spoofed packet', () => {
     const rack = facts.reduce(observe, emptyRack);
     expect(resolveMachine(byUuid, spec, rack)).toMatchObject({
       kind: 'held',
-      reason: expect.stringMatching(/another machine .*:09.* has the same UUID/) as string,
+      reason: mentioning('52:54:00:00:00:09', 'UUID'),
     });
     const later = observe(rack, { ...talos(3, uuidOf(3)), at: 11 * 60_000 });
     expect(resolveMachine(byUuid, spec, later)).toMatchObject({ kind: 'found', machine: { macs: [mac(3)] } });

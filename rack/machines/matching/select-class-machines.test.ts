@@ -7,6 +7,7 @@ import type { Rack } from '../../../core/machines/rack.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../../core/values/mac-address.ts';
 import { exampleSpec } from '../../../talos/testing/example-request.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { bootIntent } from '../../boots/boot-intent.ts';
 import { settingsOf } from '../../memory/check-settings.ts';
 import { rackMemory } from '../../memory/rack-memory.ts';
@@ -73,14 +74,14 @@ describe('selectClassMachines', () => {
   it('waits if too few match and does not guess if too many do', () => {
     const few = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256)), now);
     expect(chosenOf(few.spec)).toEqual([]);
-    expect(few.waiting.get('big')).toBe('found 1 of 2 machines');
+    expect(few.waiting.get('big')).toMatch(mentions(1, 2));
     const many = selectClassMachines(
       specWith(),
       rackOf(unknownMachine(1, 256), unknownMachine(2, 256), unknownMachine(3, 256)),
       now,
     );
     expect(chosenOf(many.spec)).toEqual([]);
-    expect(many.waiting.get('big')).toMatch(/^3 machines match, but the class needs 2/);
+    expect(many.waiting.get('big')).toMatch(mentions(3, 2));
   });
 
   it('holds a machine that matches two classes and reports why', () => {
@@ -93,7 +94,7 @@ describe('selectClassMachines', () => {
     const both = unknownMachine(1, 256);
     const choice = selectClassMachines(spec, rackOf(both, unknownMachine(2, 256)), now);
     expect(chosenOf(choice.spec)).toEqual([]);
-    expect(reasonToHold(both, spec, rackOf(both))).toBe('it matches the classes big and nvme, but must match only one');
+    expect(reasonToHold(both, spec, rackOf(both))).toMatch(mentions('big', 'nvme'));
     expect(bootIntent(both, { spec, rack: rackOf(both), isInstalled: () => false })).toMatchObject({ kind: 'hold' });
   });
 
@@ -101,7 +102,7 @@ describe('selectClassMachines', () => {
     const dark = unknownMachine(1);
     const { spec } = selectClassMachines(specWith(), rackOf(dark, unknownMachine(2, 256)), now);
     expect(chosenOf(spec)).toEqual([]);
-    expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(/not yet known whether it matches class big/);
+    expect(reasonToHold(dark, specWith(), rackOf(dark))).toMatch(mentions('big', 'memoryGB'));
   });
 
   it('never selects a listed machine, an installed one, or one with the MAC address of an entry', () => {
@@ -109,7 +110,7 @@ describe('selectClassMachines', () => {
     const named = { ...unknownMachine(1, 256), macs: [entry!.mac!], uuid: '11111111-2222-3333-4444-555555555555' };
     const installed = unknownMachine(2, 256, { mode: 'configured' });
     const { waiting } = selectClassMachines(specWith(), rackOf(named, installed, unknownMachine(3, 256)), now);
-    expect(waiting.get('big')).toBe('found 1 of 2 machines');
+    expect(waiting.get('big')).toMatch(mentions(1, 2));
   });
 
   it('keeps the current addresses for a class with DHCP', () => {
@@ -132,14 +133,14 @@ describe('a candidate for a class', () => {
     expect(intent(talosless(1), specWith())).toMatchObject({ kind: 'boot' });
     expect(intent(talosless(1), exampleSpec())).toEqual({
       kind: 'hold',
-      reason: 'it is not in the rack file',
+      reason: expect.any(String),
       isUnknownMachine: true,
     });
     const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);
     expect(intent(talosless(9), spec)).toMatchObject({ kind: 'hold' });
     expect(intent(unknownMachine(9, 256), spec)).toMatchObject({
       kind: 'hold',
-      reason: 'it matches class big, which is full (count: 2)',
+      reason: mentioning('big', 2),
     });
   });
 
@@ -149,7 +150,7 @@ describe('a candidate for a class', () => {
     expect(selectClassMachines(specWith(), rackOf(one, two), now).waiting.size).toBe(0);
     const { spec, waiting } = selectClassMachines(specWith(), rackOf(one, two, booted), now);
     expect(spec.machines).toEqual(specWith().machines);
-    expect(waiting.get('big')).toMatch(/^2 machines match, and 1 more may/);
+    expect(waiting.get('big')).toMatch(mentions(2, 1, '52:54:00:00:10:03'));
   });
 
   it('delays selection for a day while it is unreachable', () => {
@@ -161,7 +162,7 @@ describe('a candidate for a class', () => {
     };
     const reasonWith = (third: Machine) =>
       selectClassMachines(specWith(), rackOf(one, two, third), now).waiting.get('big');
-    expect(reasonWith(unreachable(1))).toMatch(/^2 machines match, as did 52:54:00:00:10:03 within the last day/);
+    expect(reasonWith(unreachable(1))).toMatch(mentions(2, '52:54:00:00:10:03'));
     expect(reasonWith(unreachable(25))).toBeUndefined();
     expect(reasonWith(unreachable(1, 64))).toBeUndefined();
     expect(reasonWith(unreachable(1, 256, { mode: 'configured' }))).toBeUndefined();

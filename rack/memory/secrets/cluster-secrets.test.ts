@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { smallSecrets } from '../../../talos/testing/small-secrets.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { clusterSecrets } from './cluster-secrets.ts';
 
@@ -53,7 +54,7 @@ describe('clusterSecrets', () => {
     const { files, secrets } = setUp();
     await secrets.mint();
     files.contents.set(open, { ...files.contents.get(open)!, mode: 0o640 });
-    const refusal = { code: 'installer/secrets-too-open', exitCode: 3, remedy: `Run: chmod 600 ${open}` };
+    const refusal = { code: 'installer/secrets-too-open', exitCode: 3, remedy: mentioning(`chmod 600 ${open}`) };
     await expect(setUp(files).secrets.read()).rejects.toMatchObject(refusal);
     await expect(setUp(files).secrets.certificates()).rejects.toMatchObject(refusal);
   });

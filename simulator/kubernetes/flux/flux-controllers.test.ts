@@ -13,6 +13,7 @@ import {
 } from '../../../cluster/index.ts';
 import type { FluxSource } from '../../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, seconds } from '../../../core/values/millis.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { KubeStore } from '../objects/kube-store.ts';
 import { runFlux } from './flux-controllers.ts';
 
@@ -131,14 +132,14 @@ describe('runFlux', () => {
     ['the privileged namespace', replaced('pod-security.kubernetes.io/enforce', 'x'), 'PodSecurity'],
     ['the quota', arranged().filter((object) => object.kind !== 'ResourceQuota'), 'quota'],
     ['the ServiceAccount', arranged().filter((object) => object.kind !== 'ServiceAccount'), 'service account'],
-    ['the toleration', replaced('node.kubernetes.io/not-ready', 'x'), '0 of 1'],
-    ['distinct ports', replaced('"containerPort":9793', '"containerPort":9791'), '0 of 1'],
-    ['the API server address', replaced('KUBERNETES_SERVICE_HOST', 'X'), '0 of 1'],
+    ['the toleration', replaced('node.kubernetes.io/not-ready', 'x'), mentions(0, 1)],
+    ['distinct ports', replaced('"containerPort":9793', '"containerPort":9791'), mentions(0, 1)],
+    ['the API server address', replaced('KUBERNETES_SERVICE_HOST', 'X'), mentions(0, 1)],
   ])('never starts Flux without %s', async (_, objects, why) => {
     const one = rack({ cni: 'none', objects });
     await one.install();
     await one.passes(seconds(120));
-    expect(one.state().flux[0]).toContain(why);
+    expect(one.state().flux[0]).toMatch(why);
     expect(one.state().kustomization).not.toBe(ready);
   });
 
@@ -173,7 +174,7 @@ describe('runFlux', () => {
     await one.passes(seconds(120));
     expect(one.state()).toMatchObject({
       source: ready,
-      kustomization: expect.stringContaining('not reconciled until it is resumed') as string,
+      kustomization: mentioning('flux-system/flux-system'),
     });
   });
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { exampleSpec } from '../../testing/example-request.ts';
 import { checkPatches } from './check-patches.ts';
 
@@ -8,7 +9,7 @@ it('rejects a patch that replaces the etcd CA, including through the EtcdCAConfi
   for (const inline of [patch, `${withoutSection}---\n${patch}`]) {
     const spec = exampleSpec({ talos: 'v1.15.0', rack: { patches: { controlplane: [{ inline }] } } });
     const refused = checkPatches(spec, spec.machines[0]!).refused;
-    expect(refused).toMatchObject([{ message: expect.stringContaining('cluster secrets') as string }]);
+    expect(refused).toMatchObject([{ message: mentioning('EtcdCAConfig', 'rackwright secrets import') }]);
     expect(JSON.stringify(refused)).not.toContain('canary');
   }
 });

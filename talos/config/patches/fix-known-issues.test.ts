@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { diffConfigs } from '../../diff/diff-configs.ts';
 import { exampleRequest, exampleSpec } from '../../testing/example-request.ts';
 import { trueRandom } from '../../testing/true-random.ts';
@@ -21,11 +22,8 @@ describe('fixKnownConfigIssues', () => {
     const { request, now, then } = earlier('controlplane');
     expect(then).toContain('advertisedSubnets');
     const { config, mended, untilReboot } = fixKnownConfigIssues(then, request);
-    expect(untilReboot).toEqual(['etcd will listen on the VIP only after the next reboot']);
-    expect(mended).toEqual([
-      'etcd does not listen on the VIP',
-      'missing network probe (without a gateway, Talos never reports the node as ready)',
-    ]);
+    expect(untilReboot).toEqual([mentioning('etcd', 'VIP')]);
+    expect(mended).toEqual([mentioning('etcd', 'VIP'), mentioning('Talos')]);
     expect(diffConfigs(now, config, { minor: 'v1.13', random: trueRandom })).toEqual([]);
     expect(validateConfig(config, { minor: 'v1.13' })).toEqual([]);
     expect(fixKnownConfigIssues(config, request)).toEqual({ config, mended: [], untilReboot: [] });
@@ -33,9 +31,7 @@ describe('fixKnownConfigIssues', () => {
 
   it('adds the missing probe to a worker', () => {
     const { request, then } = earlier('worker');
-    expect(fixKnownConfigIssues(then, request).mended).toEqual([
-      'missing network probe (without a gateway, Talos never reports the node as ready)',
-    ]);
+    expect(fixKnownConfigIssues(then, request).mended).toEqual([mentioning('Talos')]);
   });
 
   it('preserves values that Rackwright did not write', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { renderDesiredConfig } from '../../change/desired-config.ts';
 import { exampleRequest, exampleSpec } from '../../testing/example-request.ts';
 import { trueRandom } from '../../testing/true-random.ts';
@@ -75,22 +76,25 @@ describe.each(['v1.11.6', 'v1.12.7', 'v1.13.9', 'v1.14.1', 'v1.15.0'])('on Talos
     ['cluster: {controlPlane: {endpoint: "https://api.example:6443"}}', /network\.endpoint/],
     ['machine: {network: {interfaces: [{interface: eth0, vip: {ip: 10.0.0.99}}]}}', /network\.vip/],
     ['machine: {features: {kubePrism: {port: 7446}}}', /KubePrism/],
-    ['cluster: {controlPlane: {localAPIServerPort: 443}}', /API server port/],
+    ['cluster: {controlPlane: {localAPIServerPort: 443}}', mentions(6443)],
     [
       'cluster: {network: {dnsDomain: lab.example}}',
       /cluster\.dnsDomain/,
       { rack: { platform: { profile: 'minimal' } } },
     ],
-    ['cluster: {network: {podSubnets: [10.0.0.0/16]}}', /overlaps 10\.0\.0\.0\/24/],
+    ['cluster: {network: {podSubnets: [10.0.0.0/16]}}', mentions('10.0.0.0/24')],
     [
       'cluster: {etcd: {advertisedSubnets: [10.9.0.0/24]}}',
       /cluster\.etcdSubnets/,
       { cluster: { etcdSubnets: ['10.0.0.0/24'] } },
     ],
-    ['machine: {files: [{op: create, path: /var/../etc/motd, content: x}]}', /would not boot/],
-    ['machine: {kubelet: {image: "Registry/Kubelet::v1"}}', /image reference/],
-    [kind('UserVolumeConfg', 'name: data'), /similar kinds: UserVolumeConfig/],
-    ['{apiVersion: v1, kind: ConfigMap}', /not a Talos document/],
+    [
+      'machine: {files: [{op: create, path: /var/../etc/motd, content: x}]}',
+      mentions('/var', '/etc/kubernetes/manifests'),
+    ],
+    ['machine: {kubelet: {image: "Registry/Kubelet::v1"}}', mentions('registry.example/name:tag')],
+    [kind('UserVolumeConfg', 'name: data'), mentions('UserVolumeConfg', 'UserVolumeConfig')],
+    ['{apiVersion: v1, kind: ConfigMap}', mentions('ConfigMap', 'Flux')],
   ])('refuses %s once, and not the patch after it', (patch, says, variation) => {
     const refused = refusals([patch, 'machine: {sysctls: {a.b: "1"}}'], { talos, ...variation });
     expect(refused).toMatchObject([{ index: 0, message: expect.stringMatching(says) as string }]);

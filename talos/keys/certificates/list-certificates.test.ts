@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { smallSecrets } from '../../testing/small-secrets.ts';
 import { trueRandom } from '../../testing/true-random.ts';
@@ -20,14 +21,14 @@ describe('listCertificates', () => {
     const talosconfig = parseTalosconfig(renderTalosconfig({ cluster: 'rack-1', endpoints: [], keys }));
     const sources = { secrets, talosconfig, kubeconfig: parseKubeconfig(kubeconfig) };
     expect(listCertificates(sources, clock).map(({ name, subject, daysLeft }) => [name, subject, daysLeft])).toEqual([
-      ['talosconfig: client of context rack-1', 'O=os:admin + O=os:operator', 1],
-      ['kubeconfig: client of user admin@rack-1', 'O=system:masters, CN=admin', 365],
-      ['secrets: authority of the Talos API (certs.os)', 'O=talos', 3650],
-      ['secrets: authority of Kubernetes (certs.k8s)', 'O=kubernetes', 3650],
-      ['secrets: authority of etcd (certs.etcd)', 'O=etcd', 3650],
-      ['secrets: authority of the API aggregator (certs.k8saggregator)', '(empty)', 3650],
-      ['talosconfig: authority of context rack-1', 'O=talos', 3650],
-      ['kubeconfig: authority of cluster rack-1', 'O=kubernetes', 3650],
+      [mentioning('talosconfig', 'rack-1'), 'O=os:admin + O=os:operator', 1],
+      [mentioning('kubeconfig', 'admin@rack-1'), 'O=system:masters, CN=admin', 365],
+      [mentioning('certs.os'), 'O=talos', 3650],
+      [mentioning('certs.k8s'), 'O=kubernetes', 3650],
+      [mentioning('certs.etcd'), 'O=etcd', 3650],
+      [mentioning('certs.k8saggregator'), '(empty)', 3650],
+      [mentioning('talosconfig', 'rack-1'), 'O=talos', 3650],
+      [mentioning('kubeconfig', 'rack-1'), 'O=kubernetes', 3650],
     ]);
     const later = { now: () => new Date('2026-01-02T12:00:01Z') };
     expect(listCertificates({ talosconfig }, later)[0]).toMatchObject({ daysLeft: -1 });
@@ -48,8 +49,8 @@ describe('listCertificates', () => {
     const kubeconfig = `clusters: []\nusers: [${users.join(', ')}]\n`;
     expect(listCertificates({ kubeconfig: parseKubeconfig(kubeconfig) }, clock)).toEqual([]);
     expect(unreadableCertificates({ kubeconfig: parseKubeconfig(kubeconfig) })).toEqual([
-      'kubeconfig: client of user cut',
-      'kubeconfig: client of user other',
+      mentioning('kubeconfig', 'cut'),
+      mentioning('kubeconfig', 'other'),
     ]);
   });
 

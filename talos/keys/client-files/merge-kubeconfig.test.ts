@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { mergeKubeconfig } from './merge-kubeconfig.ts';
 
 const kubeconfig = (cluster: string, authority: string, key = 'K1') =>
@@ -53,6 +54,6 @@ describe('merging into an existing kubeconfig', () => {
   });
 
   it.each(['clusters: [', 'just words'])('rejects a file that cannot be parsed: %s', (broken) => {
-    expect(() => mergeKubeconfig(broken, kubeconfig('rack-7', 'CA'))).toThrow(/Cannot parse/);
+    expect(() => mergeKubeconfig(broken, kubeconfig('rack-7', 'CA'))).toThrow(mentions('kubeconfig'));
   });
 });

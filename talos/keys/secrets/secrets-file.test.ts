@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { Fault } from '../../../core/fault.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { fakeSecrets } from '../../testing/fake-secrets.ts';
 import { parseSecretsFile, renderSecretsFile } from './secrets-file.ts';
 
@@ -48,7 +49,7 @@ describe('the secrets file', () => {
     expect(
       faultOf(renderSecretsFile(fakeSecrets).replace('  secretbox', '  aescbcencryptionsecret: x\n    secretbox'))
         .message,
-    ).toMatch(/exactly one/);
+    ).toMatch(mentions('secretboxencryptionsecret', 'aescbcencryptionsecret'));
   });
 
   it('names the invalid key without quoting its value', () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fluxObjects, type KubeClient, type KubeObject } from '../../../../cluster/index.ts';
 import type { FluxSource, RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { rackWith } from '../../../../test/catalog/rack-with.ts';
+import { mentions } from '../../../../test/fakes/mentions.ts';
 import { fluxGate } from './flux-gate.ts';
 
 const source = { kind: 'OCIRepository', url: 'oci://registry.lab/a', tag: 'v2', path: './', insecure: false } as const;
@@ -29,17 +30,17 @@ describe('Flux after a restore', () => {
   });
 
   it.each([
-    ['ref.tag of OCIRepository flux-system is "v1", not "v2"', backupOf({ ...source, tag: 'v1' })],
-    ['url of', backupOf({ ...source, url: 'oci://10.0.0.1:5000/a' })],
-    ['path of', backupOf({ ...source, path: 'old' })],
-    ['ref.semver of', backupOf(source, { ref: { tag: 'v2', semver: '1.x' } })],
-    ['suspend of', backupOf(source, { suspend: true })],
-    ['no OCIRepository', []],
-  ])('stays paused for: %s', async (difference, restored) => {
-    expect(await answer(following(source), restored)).toContain(difference);
+    [mentions('ref.tag', 'OCIRepository flux-system', '"v1"', '"v2"'), backupOf({ ...source, tag: 'v1' })],
+    [mentions('url', 'oci://10.0.0.1:5000/a'), backupOf({ ...source, url: 'oci://10.0.0.1:5000/a' })],
+    [mentions('path', './old'), backupOf({ ...source, path: 'old' })],
+    [mentions('ref.semver', '1.x'), backupOf(source, { ref: { tag: 'v2', semver: '1.x' } })],
+    [mentions('suspend', 'true'), backupOf(source, { suspend: true })],
+    [mentions('OCIRepository flux-system', 'Kustomization flux-system'), []],
+  ])('stays paused when the backup differs (%#)', async (difference, restored) => {
+    expect(await answer(following(source), restored)).toMatch(difference);
   });
 
   it('stays paused without a source if the backup lacks platform releases', async () => {
-    expect(await answer(following(undefined), [])).toMatch(/HelmRelease \S+ is missing/);
+    expect(await answer(following(undefined), [])).toMatch(mentions('HelmRelease flux-system/cilium'));
   });
 });

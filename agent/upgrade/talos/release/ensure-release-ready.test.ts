@@ -2,12 +2,13 @@ import { expect, it } from 'vitest';
 import { faultFrom } from '../../../../core/fault.ts';
 import { healthySpec } from '../../../../installer/preflight/testing/healthy-rack.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
+import { mentions } from '../../../../test/fakes/mentions.ts';
 import type { ObservedMachine } from '../inspect-machines.ts';
 import { ensureReleaseReady } from './ensure-release-ready.ts';
 
 const built = { image: { extensions: ['drbd'] }, disks: [] };
 const used = { disks: [{ name: 'drbd1000', signatures: [] }] };
-const stopped = /^The machines are not ready .* n1 uses DRBD/;
+const stopped = mentions('v1.14.4', 'n1', 'drbd_transport_tcp');
 
 it.each([
   ['DRBD in its image', built, 'drbd', stopped],

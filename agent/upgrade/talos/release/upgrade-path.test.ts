@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TalosObservation } from '../../../../core/machines/machine.ts';
+import { mentions } from '../../../../test/fakes/mentions.ts';
 import { ensureDirectUpgrade, upgradePathTo } from './upgrade-path.ts';
 
 describe('ensureDirectUpgrade', () => {
@@ -12,8 +13,8 @@ describe('ensureDirectUpgrade', () => {
   });
 
   it.each([
-    ['v1.11.6', 'v1.13.9', /the latest v1\.12\.x first/],
-    ['v1.14.8', 'v1.13.9', /a v1\.14\.x release first/],
+    ['v1.11.6', 'v1.13.9', mentions('v1.12.x')],
+    ['v1.14.8', 'v1.13.9', mentions('v1.14.x')],
   ])('refuses %s to %s, and names the next step', (from, to, next) => {
     expect(() => ensureDirectUpgrade('cp-1', from, to)).toThrow(
       expect.objectContaining({ code: 'agent/upgrade-path', remedy: expect.stringMatching(next) as string }) as Error,
@@ -36,6 +37,6 @@ describe('upgradePathTo', () => {
   });
 
   it('requires a release for an unknown minor', () => {
-    expect(() => upgradePathTo('v1.99.0', seen('v1.14.8'), [])).toThrow(/through Talos v1\.15/);
+    expect(() => upgradePathTo('v1.99.0', seen('v1.14.8'), [])).toThrow(mentions('v1.15'));
   });
 });

@@ -3,6 +3,7 @@ import type { TalosObservation } from '../../../../core/machines/machine.ts';
 import type { MachineSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../../core/values/millis.ts';
 import { machineUnreachable } from '../../../../rack/machines/machine-faults.ts';
+import { mentions } from '../../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../../test/fakes/virtual-clock.ts';
 import { upgradeMachine } from './upgrade-machine.ts';
 
@@ -50,7 +51,7 @@ describe('replaceSystem, after the upgrade has started', () => {
       () => {
         throw machineUnreachable({ name: 'w-1', silent: ['10.0.0.21'], reasons: [] });
       },
-      /unreachable/,
+      mentions('10.0.0.21'),
     ],
     ['hangs during shutdown', () => ({ version: 'v1.13.8', stage: 'rebooting' }), /rebooting/],
   ])('fails for a machine that %s for longer than any firmware needs', async (_what, see, last) => {

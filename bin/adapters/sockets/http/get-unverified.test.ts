@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { maintenanceIdentity } from '../../../../simulator/sim-pki.ts';
+import { mentioning } from '../../../../test/fakes/mentions.ts';
 import { nodeClock } from '../../host/node-clock.ts';
 import { fetchHttp } from './request-http.ts';
 
@@ -44,7 +45,7 @@ describe('fetchHttp with anyCertificate', () => {
   it('limits the response to 1 MB and reports why a request failed', async () => {
     const url = await serve((_request, response) => void response.end('x'.repeat(3_000_000)));
     const fetchFrom = (from: string) => fetchHttp({ method: 'GET', url: from, anyCertificate: true }, signal);
-    await expect(fetchFrom(url)).rejects.toMatchObject({ message: expect.stringContaining('exceeds 1 MB') as string });
+    await expect(fetchFrom(url)).rejects.toMatchObject({ message: mentioning('1 MB') });
     const [gone] = servers.splice(0);
     gone?.closeAllConnections();
     await new Promise((closed) => void gone?.close(closed));

@@ -12,6 +12,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { HttpDownloadCall } from '../../../../core/ports.ts';
 import { millis } from '../../../../core/values/millis.ts';
 import { createKubeCredentials } from '../../../../test/fakes/kube-credentials.ts';
+import { mentioning } from '../../../../test/fakes/mentions.ts';
 import { createHttpClient, type HttpClientOptions } from './open-http.ts';
 import { fetchPinned } from './request-pinned.ts';
 
@@ -88,7 +89,7 @@ describe('the HTTP client', () => {
     const url = await serve((_, response) => void response.writeHead(200).write('a'));
     await expect(get(url, { idleTimeout: millis(1) }, { isSingleAttempt: true })).rejects.toMatchObject({
       code: 'platform/http-unanswered',
-      message: expect.stringContaining('stopped sending') as string,
+      message: mentioning(url),
     });
   });
 
@@ -98,7 +99,7 @@ describe('the HTTP client', () => {
       createTlsServer({ cert: server.crt, key: server.key }, (_, response) => response.end()),
       'https',
     );
-    await expect(get(url)).rejects.toMatchObject({ remedy: expect.stringContaining('private CA') as string });
+    await expect(get(url)).rejects.toMatchObject({ remedy: mentioning('NODE_EXTRA_CA_CERTS') });
 
     const folder = await mkdtemp(join(tmpdir(), 'rackwright-ca-'));
     onTestFinished(() => rm(folder, { recursive: true }));
