@@ -27,8 +27,8 @@ describe('gate override', () => {
 
   it('has no effect on a final gate and is rejected before the run starts', async () => {
     const overrides = new Map([['etcd', 'I know better']]);
-    const refusal = (gate: string) =>
-      expect.objectContaining({ code: 'core/gate-not-overridden', message: mentioning(gate) });
+    const refusal = (gate: string): Error =>
+      expect.objectContaining({ code: 'core/gate-not-overridden', message: mentioning(gate) }) as Error;
     expect(() => ensureOverridable([step], overrides)).toThrow(refusal('etcd'));
     expect(() => ensureOverridable([step], new Map([['typo', 'x']]))).toThrow(refusal('typo'));
     const [, etcd] = overrideGates([step], overrides)[0]?.gates ?? [];

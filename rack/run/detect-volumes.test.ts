@@ -3,14 +3,15 @@ import { Journal } from '../../core/journal/journal.ts';
 import { MemoryFiles } from '../../test/fakes/memory-files.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { noCluster } from '../access/cluster-access.ts';
+import { parseRackFile } from '../file/parse-rack-file.ts';
 import { recordFoundCluster } from '../memory/found-cluster.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
 import { detectVolumes } from './detect-volumes.ts';
 import type { OpenRack } from './open-rack.ts';
 
-import { parseRackFile } from '../file/parse-rack-file.ts';
-
-const { spec } = parseRackFile('rack.yaml', `
+const { spec } = parseRackFile(
+  'rack.yaml',
+  `
 apiVersion: rackwright.dev/v1alpha1
 kind: Rack
 name: rack-7
@@ -22,7 +23,8 @@ cluster: { cni: none }
 machines:
   - { name: n1, role: controlplane, mac: '52:54:00:00:00:01', address: 10.0.0.1, disk: { serial: S1 } }
 flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://r/x', tag: latest } }
-platform: { profile: minimal, with: [loki] }`);
+platform: { profile: minimal, with: [loki] }`,
+);
 
 const claim = (storageClassName: string, phase: string) => ({ spec: { storageClassName }, status: { phase } });
 

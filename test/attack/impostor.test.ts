@@ -51,13 +51,13 @@ describe('an impostor that copies the identifiers of a control plane', () => {
       await testRack.run(['serve', 'rack.yaml'], {
         onEvent: (event, interrupt) => {
           // The rack's unknown machine is also held, much earlier.
-          if (event.type === 'machine.held' && event.reason.startsWith('several machines')) interrupt();
+          if (event.type === 'machine.held' && event.reason.includes('.1.66')) interrupt();
         },
       });
       await testRack.clock.sleep(minutes(6));
       const run = await testRack.up(yes);
       expectExit(run, 6);
-      expect(faultsOf(run)[0]?.title).toMatch(/cp-1.*\.1\.11 presents certificate \S{44}, \S+\.1\.66 presents/s);
+      expect(faultsOf(run)[0]?.title).toMatch(/cp-1.*\.1\.11 .*\S{44}.*\.1\.66 /s);
       expect([configsOf(testRack, 'cp-1'), configsOf(testRack, 'clone')]).toEqual([0, 0]);
     }));
 

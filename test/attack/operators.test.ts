@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../simulator/resize-rack.ts';
+import { talosConfiguredByOthers } from '../../talos/wire/talos-faults.ts';
+import { mentions } from '../fakes/mentions.ts';
 import { expectExit, faultsOf } from '../sim/harness/expect-exit.ts';
 import { secondComputer, secondComputerWithKeys } from '../sim/harness/second-computer.ts';
 import type { CommandRun, TestRack } from '../sim/harness/start-test-rack.ts';
@@ -34,9 +36,8 @@ describe('two concurrent operators', () => {
       const [up, reset, elsewhere] = await Promise.all(others);
       for (const run of [up, reset]) expectExit(run!, 5, 'platform/held-by-another');
       expectExit(elsewhere!, 6, 'core/step-timeout');
-      expect(faultsOf(elsewhere!)[0]?.title).toMatch(
-        /cp-1.*belongs to another cluster, or another operator is installing it/,
-      );
+      const [, afterAddress = ''] = talosConfiguredByOthers({ at: 'ADDRESS' }).message.split('ADDRESS');
+      expect(faultsOf(elsewhere!)[0]?.title).toMatch(mentions('cp-1', afterAddress));
       expect(testRack.rack.statistics()).toMatchObject({ bootstraps: 1, refusedBootstraps: 0 });
       expect(['cp-1', 'node-1'].map((name) => wipesOf(testRack, name))).toEqual([1, 1]);
     }));

@@ -14,4 +14,5 @@ function tokenPattern(value: Value): string {
 export const mentions = (...values: [Value, ...Value[]]): RegExp => new RegExp(values.map(tokenPattern).join('[^]*'));
 
 /** `mentions` as an asymmetric matcher, for a field or an array element. */
-export const mentioning = (...values: [Value, ...Value[]]): string => expect.stringMatching(mentions(...values));
+export const mentioning = (...values: [Value, ...Value[]]): string =>
+  expect.stringMatching(mentions(...values)) as string;

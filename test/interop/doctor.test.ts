@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { mentioning } from '../fakes/mentions.ts';
 import { type Lan, ProvisioningNetwork } from '../firmware/provisioning-network.ts';
 
 interface Diagnosis {
@@ -55,7 +56,7 @@ describe('rackwright doctor boot', () => {
     const port = diagnosis.findings.find(({ id }) => id === 'boot/port-tftp');
     expect(port).toMatchObject({
       verdict: 'fail',
-      says: expect.stringMatching(/ is in use by dnsmasq \(pid \d+\)$/) as string,
+      says: mentioning(69, 'dnsmasq'),
     });
   });
 
@@ -70,7 +71,7 @@ describe('rackwright doctor boot', () => {
     const firewall = (await diagnose()).findings.find(({ id }) => id === 'boot/firewall');
     expect(firewall).toMatchObject({
       verdict: 'fail',
-      says: expect.stringMatching(/has no rule for TCP 8080$/) as string,
+      says: mentioning('TCP 8080'),
     });
   });
 });

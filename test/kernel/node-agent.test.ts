@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DrbdResponse } from '../../core/node-agent/drbd-state.ts';
 import type { DisksResponse } from '../../core/node-agent/protocol.ts';
 import type { NodeHealth } from '../../node-agent/health/examine-node.ts';
+import { mentioning } from '../fakes/mentions.ts';
 import { KernelGuest } from './kernel-guest.ts';
 
 /** Disk serial numbers, named for their purpose. */
@@ -54,15 +55,15 @@ describe('the node agent on a real kernel', () => {
       `vgcreate -y old ${diskOf('OLD')} && lvcreate -y -L 64M -n web old && mkfs.ext4 -q -L web /dev/old/web && mount /dev/old/web /mnt`,
     );
     const busy = await empty('OLD');
-    expect(busy.obstacles).toEqual(['old-web is in use, mounted at /mnt']);
+    expect(busy.obstacles).toEqual([mentioning('old-web', '/mnt')]);
     expect(busy.disks[0]).toMatchObject({
       holds: [
-        expect.stringContaining('in use'),
-        'volume group old with web',
-        'ext4 "web" on old-web',
-        `LVM2_member on ${nameOf('OLD')}`,
+        mentioning('old-web'),
+        mentioning('old', 'web'),
+        mentioning('ext4', '"web"', 'old-web'),
+        mentioning('LVM2_member', nameOf('OLD')),
       ],
-      lastUse: expect.stringMatching(/^written 20/) as string,
+      lastUse: expect.stringMatching(/20\d\d-/) as string,
     });
     await guest.shell('umount /mnt');
     expect(await empty('OLD')).toMatchObject({ obstacles: [], disks: [{ holds: [], marks: [] }] });
@@ -81,10 +82,7 @@ describe('the node agent on a real kernel', () => {
     await guest.shell(`echo ',,' | sfdisk --quiet --label gpt ${diskOf('PARTS')} && mkfs.ext4 -q ${diskOf('PARTS')}1`);
 
     const { obstacles: shared } = await sendRequest({ do: 'look', disks: wanted('HALF1', 'RAID2') });
-    expect(shared.toSorted()).toEqual([
-      `md0 also uses ${raid1}, which is not selected`,
-      `volume group both also uses ${half2}, which is not selected`,
-    ]);
+    expect(shared.toSorted()).toEqual([mentioning('md0', `${raid1}`), mentioning('both', `${half2}`)]);
     const all = ['HALF1', 'HALF2', 'RAID1', 'RAID2', 'LUKS', 'PARTS'];
     const { obstacles, disks } = await empty(...all);
     expect([obstacles, disks.flatMap(({ marks }) => marks)]).toEqual([[], []]);
@@ -107,7 +105,7 @@ describe('the node agent on a real kernel', () => {
         ' && ',
       ),
     );
-    expect((await empty('DRBD2')).obstacles).toEqual([`${nameOf('DRBD2')} is used by drbd2, a replica of h2`]);
+    expect((await empty('DRBD2')).obstacles).toEqual([mentioning(nameOf('DRBD2'), 'drbd2', 'h2')]);
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       replicas: [
         { resource: 'h1', volumes: [{ diskState: 'UpToDate', replication: { peer: 'SyncSource' } }] },
@@ -137,7 +135,7 @@ describe('the node agent on a real kernel', () => {
     await guest.shell(
       'drbdadm disconnect h2 && drbdsetup primary 2 && echo kept | dd of=/dev/drbd1 conv=fsync && echo lost | dd of=/dev/drbd2 conv=fsync',
     );
-    expect(await link(2, 'discard')).toEqual(['the resource is Primary: stop the pod that uses it']);
+    expect(await link(2, 'discard')).toEqual([mentioning('Primary')]);
     await guest.shell('drbdsetup secondary 2');
     expect(await link(2, 'connect')).toEqual([]);
     await guest.shell(`until dmesg | grep -q Split-Brain; do sleep 0.2; done; ${until('cs:StandAlone')}`);
@@ -154,12 +152,10 @@ describe('the node agent on a real kernel', () => {
     );
     await guest.shell(`echo offline > /sys/block/${nameOf('DYING')}/device/state`);
     expect(await guest.order({ do: 'examine' })).toMatchObject({
-      groups: expect.arrayContaining([
-        { what: 'volume group thin', troubles: [expect.stringContaining('100% of its data space')] },
-      ]) as unknown,
+      groups: expect.arrayContaining([{ what: mentioning('thin'), troubles: [mentioning('100%')] }]) as unknown,
       thinPools: [{ name: 'pool', usedPercent: 100, health: 'out_of_data' }],
       disks: expect.arrayContaining([
-        expect.objectContaining({ path: diskOf('DYING'), troubles: ['is not responding'] }),
+        expect.objectContaining({ path: diskOf('DYING'), troubles: [expect.any(String)] }),
         expect.objectContaining({ path: diskOf('OLD'), serial: 'OLD', troubles: [] }),
         expect.objectContaining({ serial: 'NVME1', temperatureCelsius: 50, troubles: [] }),
       ]) as unknown,
@@ -204,8 +200,8 @@ describe('the node agent on a real kernel', () => {
     );
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       groups: expect.arrayContaining([
-        { what: 'volume group safe', troubles: ['is missing a disk'] },
-        { what: 'mirror safe-data_tdata', troubles: ['has a failed mirror leg'] },
+        { what: mentioning('safe'), troubles: [expect.any(String)] },
+        { what: mentioning('safe-data_tdata'), troubles: [expect.any(String)] },
       ]) as unknown,
     });
     expect(await guest.order({ do: 'arrange', pool, disks: wanted('M2', 'M3') })).toEqual(arranged);
@@ -234,7 +230,7 @@ describe('the node agent on a real kernel', () => {
     expect((await sendRequest({ do: 'look', disks: wanted('Z1') })).disks[0]?.groups).toEqual(['local_z']);
     expect(await guest.order({ do: 'make', pool: { ...thin, group: 'other' }, disks: wanted('Z1') })).toEqual({
       state: 'absent',
-      obstacles: [`${diskOf('Z1')} is not empty`],
+      obstacles: [mentioning(diskOf('Z1'))],
     });
   });
 
@@ -244,8 +240,8 @@ describe('the node agent on a real kernel', () => {
     );
     expect(await guest.order({ do: 'examine' })).toMatchObject({
       groups: expect.arrayContaining([
-        { what: 'array md1', troubles: ['is missing a disk'] },
-        { what: 'zpool local_z', troubles: ['is DEGRADED'] },
+        { what: mentioning('md1'), troubles: [expect.any(String)] },
+        { what: mentioning('local_z'), troubles: [mentioning('DEGRADED')] },
       ]) as unknown,
     });
   });

@@ -39,7 +39,7 @@ export async function expectWorking(installation: Installation, demo = 'install'
     commit: expect.stringMatching(/^[0-9a-f]{12}/) as string,
     node: expect.stringMatching(/^24\./) as string,
   });
-  expect(await run('validate', join(installation.documents, 'examples/three-nodes/rack.yaml'))).toContain('is valid');
+  expect(await run('validate', join(installation.documents, 'examples/three-nodes/rack.yaml'))).toContain('rack-7');
   expect(await run('complete', '--', 'vali')).toMatch(/^validate\b/);
   const events = (await run('demo', demo, '--json')).split('\n').map((line) => JSON.parse(line) as { type: string });
   expect(events.map(({ type }) => type)).toContain('step.done');

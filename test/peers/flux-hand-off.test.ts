@@ -5,6 +5,7 @@ import { fluxObjects, type KubeObject, parseManifests, revisionOf } from '../../
 import { dig, digList, digText } from '../../cluster/kube/kube-object.ts';
 import type { FluxSource } from '../../core/rack-spec/rack-spec.ts';
 import { handOffToFlux } from '../../installer/steps/hand-off-to-flux.ts';
+import { mentions } from '../fakes/mentions.ts';
 import { hangLimit } from '../runner/hang-limit.ts';
 import { type FluxPeer, fleet, startRealFlux, startSimulatedFlux } from './flux-controllers/flux-peers.ts';
 import { applied, failures, fetched, gitAt, ociAt, type Source } from './flux-controllers/hand-off-failures.ts';
@@ -237,10 +238,9 @@ describe('with objects that are actually applied', () => {
     });
     pod?.freeze('kustomize-controller');
     const { waitsFor, result } = handOff(git({ named: 'next' }));
-    const sentence = await waitsFor(/ of its source is not applied yet$/).finally(() =>
+    await waitsFor(mentions('Kustomization flux-system/flux-system', next ?? '')).finally(() =>
       pod?.resume('kustomize-controller'),
     );
-    expect(sentence).toBe(`Kustomization flux-system/flux-system: ${next ?? ''} of its source is not applied yet`);
     expect(await result).toMatchObject({ done: handedOff });
     expect(revisionOf((await there(kustomization))!)).toBe(next);
     expect(await there(configMap('next'))).toBeDefined();

@@ -24,6 +24,7 @@ import { type UseKube } from '../../rack/access/cluster-access.ts';
 import { serveKube } from '../../simulator/kubernetes/kube-server.ts';
 import { KubeStore } from '../../simulator/kubernetes/objects/kube-store.ts';
 import { createKubeCredentials, type KubeCredentials } from '../fakes/kube-credentials.ts';
+import { mentioning, mentions } from '../fakes/mentions.ts';
 import { hangLimit } from '../runner/hang-limit.ts';
 import { buildControlPlane } from './kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from './kube-apiserver/start-control-plane.ts';
@@ -247,7 +248,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
     expect(await refused()).toMatchObject({ code: 'kube/unavailable', kind: 'environment' });
     const healthy = { observedGeneration: 1, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 };
     await report(budget, { ...healthy, disruptionsAllowed: 0 });
-    expect((await refused()).message).toContain('(evict Pod default/web): TooManyRequests');
+    expect((await refused()).message).toMatch(mentions('Pod default/web', 'TooManyRequests'));
     expect(await client.get('v1', 'Pod', 'web', 'default')).toBeDefined();
     await report(budget, { ...healthy, disruptionsAllowed: 1 });
     await client.evict('web', 'default');
@@ -277,14 +278,14 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
         template: { metadata: { labels: { app: name } }, spec: { containers: [{ name, image: name }] } },
       },
     });
-    const reasoned = (words: string) => ({ kind: 'blocked', reason: expect.stringContaining(words) as string });
+    const reasoned = (...values: Parameters<typeof mentioning>) => ({ kind: 'blocked', reason: mentioning(...values) });
 
     it('require each machine to be a node with its own address, and Ready if there is a CNI', async () => {
-      expect(await nodes('none')).toEqual({ kind: 'blocked', reason: 'not registered yet: node-1' });
+      expect(await nodes('none')).toEqual(reasoned('node-1'));
       await client.apply(node(false));
-      expect(await nodes('none')).toEqual(reasoned('node-1 is registered with no address, not with 10.0.0.11'));
+      expect(await nodes('none')).toEqual(reasoned('node-1', '10.0.0.11'));
       await report(node(false), { addresses: [{ type: 'InternalIP', address: '10.9.9.9' }] });
-      expect(await nodes('none')).toEqual(reasoned('registered with 10.9.9.9'));
+      expect(await nodes('none')).toEqual(reasoned('10.9.9.9', '10.0.0.11'));
       await report(node(false), { addresses: [{ type: 'InternalIP', address: '10.0.0.11' }] });
       expect(await nodes('none')).toEqual({ kind: 'done' });
       expect(await nodes('flannel')).toEqual(reasoned('Node node-1:'));
@@ -295,7 +296,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
       await report(node(false), { conditions: [{ type: 'Ready', status: 'True' }] });
       const proxy = workload('DaemonSet', 'kube-proxy');
       await client.apply(proxy);
-      expect(await systemPods()).toEqual(reasoned('DaemonSet kube-system/kube-proxy: not observed by its controller'));
+      expect(await systemPods()).toEqual(reasoned('DaemonSet kube-system/kube-proxy'));
       const counts = {
         observedGeneration: 1,
         currentNumberScheduled: 1,
@@ -303,7 +304,7 @@ describe.each(Object.entries(servers))('%s', (_, start) => {
         numberMisscheduled: 0,
       };
       await report(proxy, { ...counts, numberReady: 0, updatedNumberScheduled: 1 });
-      expect(await systemPods()).toEqual(reasoned('0 of 1 pods available'));
+      expect(await systemPods()).toEqual(reasoned(0, 1));
       await report(proxy, { ...counts, numberReady: 1, numberAvailable: 1, updatedNumberScheduled: 1 });
       expect(await systemPods()).toEqual({ kind: 'done' });
       await client.apply(workload('Deployment', 'coredns'));

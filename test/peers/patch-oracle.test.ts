@@ -19,7 +19,7 @@ const accepted: readonly {
   readonly why: string;
 }[] = [
   {
-    ours: /lookup failed: the config has no .* to delete from/,
+    ours: /lookup failed: .*\b([A-Z]\w+|main)\b/,
     talos: /^$/,
     minors: 'v1.11 v1.12 v1.13',
     why: 'Talos writes the delete directive into the config, which then cannot be loaded until a later patch removes it',

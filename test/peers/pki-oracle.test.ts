@@ -125,7 +125,7 @@ describe.each(pkiOracleVersions)('the secrets of Talos $talos', (version) => {
     const other = parseSecretsFile((await created()).secrets);
     const mixed = { ...secrets, osCa: { crt: secrets.osCa.crt, key: other.osCa.key } };
     expect((await oracle({ secrets: renderSecretsFile(mixed) })).secrets?.error).toMatch(/key/);
-    expect(() => checkSecrets(mixed, clock)).toThrow(/key does not match its certificate/);
+    expect(() => checkSecrets(mixed, clock)).toThrow(expect.objectContaining({ code: 'talos/authority-unusable' }));
     const complete = renderSecretsFile(secrets);
     const parts = [
       / {4}id: .*\n/,

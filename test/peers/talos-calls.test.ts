@@ -6,6 +6,7 @@ import { connectTalos, createAdminKeys, type TalosClient, type TalosKeys } from 
 import { type CertificateAndKey, createCa } from '../../talos/keys/certificates/certificate.ts';
 import { pinTalos } from '../../talos/wire/pin-talos.ts';
 import { probeCertificate } from '../../talos/wire/probe-certificate.ts';
+import { mentioning } from '../fakes/mentions.ts';
 import { address, type Node, ports, portsAt, startTalosNode } from './start-talos-node.ts';
 
 const largest = 2n ** 64n - 1n;
@@ -214,7 +215,7 @@ describe('every call of our client, round-tripped through the Talos stubs', () =
     await expect(failed).rejects.toMatchObject({
       code: 'talos/installer-failed',
       kind: 'operator',
-      message: expect.stringContaining('exited with code 3: first line / second line / last') as string,
+      message: mentioning(3, 'first line', 'second line', 'last'),
     });
     await node.heard();
     expect((await both(client.lifecycleUpgrade({ image: 'cut', from })))[2]).toBe('talos/stream-cut');

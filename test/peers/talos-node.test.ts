@@ -10,6 +10,7 @@ import { createCa } from '../../talos/keys/certificates/certificate.ts';
 import { exampleRequest } from '../../talos/testing/example-request.ts';
 import { fakeSecrets } from '../../talos/testing/fake-secrets.ts';
 import { observeTalos } from '../../talos/testing/observe-talos.ts';
+import { mentioning } from '../fakes/mentions.ts';
 import { address, type Node, ports, startTalosNode } from './start-talos-node.ts';
 
 describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's State server", () => {
@@ -151,14 +152,14 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
     ]);
     expect(staticPods.toSorted((a, b) => a.name.localeCompare(b.name))).toEqual([
       { name: 'kube-system/kube-apiserver' },
-      { name: 'kube-system/kube-controller-manager', problem: 'has not been started by the kubelet' },
+      { name: 'kube-system/kube-controller-manager', problem: mentioning('kubelet') },
       {
         name: 'kube-system/kube-scheduler',
-        problem: 'is not ready: containers with unready status: [kube-scheduler]',
+        problem: mentioning('containers with unready status: [kube-scheduler]'),
       },
     ]);
     expect(diagnostics).toEqual([
-      'host and pod networks overlap (10.0.0.0/24), see talos.dev/diagnostic/address-overlap',
+      mentioning('host and pod networks overlap', '10.0.0.0/24', 'talos.dev/diagnostic/address-overlap'),
     ]);
   });
 

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
-import { afterEach, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
+import { terminalText } from '../golden/terminal-text.ts';
 import { Workstation } from './workstation.ts';
 
 let workstation: Workstation | undefined;
@@ -9,12 +10,12 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   workstation = await Workstation.open('demo');
   const one = await workstation.terminal('one');
   await one.runs(`'${process.execPath}' '${resolve('dist/bin/rackwright.js')}' demo --keep`);
-  await one.shows(/This destroys data on node-3\. Type its name/);
+  await one.shows(terminalText.confirmName('node-3'));
   await one.types('node-3');
-  await one.shows(/pool data[^]*y\/N/);
+  await one.shows(/\bdata\b[^]*y\/N/);
   await one.types('y');
-  await one.shows(/done +Read the test volume on node-\d[^]*pool data created on node-1, node-3/);
-  const output = await one.shows(/kubectl get nodes +query the cluster/);
+  await one.shows(/\bdata .*node-1, node-3/);
+  const output = await one.shows(/^ +kubectl get nodes /m);
   const enter = /\. \/\S+\/enter/.exec(output)?.[0] ?? '';
 
   const two = await workstation.terminal('two');
@@ -22,7 +23,7 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   await two.runs('rackwright get machines rack.yaml');
   await two.shows(/cp-1 .*configured[^]*node-3 .*configured/);
   await two.runs('rackwright up rack.yaml');
-  await two.shows(/finished +No changes/);
+  await two.shows(terminalText.noChanges);
   await two.runs('grep -c server: "$KUBECONFIG"');
   await two.shows(/(^|# )1$/m);
 
@@ -40,16 +41,16 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   for (const key of ['is running', 'Enter']) await two.presses(key);
   await two.sees(/\d\d:\d\d:\d\d \[talos\] machine is running/);
   await two.presses('4');
-  await two.sees(/ok +etcd +3\/3 members healthy/);
+  await two.sees(/ok +etcd +3\/3/);
   await two.presses('D');
-  await two.sees(/rackwright diff rack\.yaml[^]*Exited with code \d\. Press Enter to return to the TUI\./);
+  expect(await two.sees(terminalText.commandEnded)).toContain('rackwright diff rack.yaml');
   await two.presses('Enter');
   await two.sees(/\[4 checks\][^]*q quit/);
   await two.presses('q');
-  await two.sees(/return to the TUI\.\n+[#$]/);
+  await two.sees(terminalText.shellAfterCommand);
   await two.runs('echo still here');
   await two.shows(/^still here$/m);
 
   await one.presses('C-c');
-  await one.shows(/The rack was shut down and its files were deleted\./);
+  await one.shows(terminalText.demoEnded);
 });

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { terminalText } from '../golden/terminal-text.ts';
 import { Workstation } from './workstation.ts';
 
 let workstation: Workstation | undefined;
@@ -16,15 +17,15 @@ it('a user discovers a network, installs the machines without rebooting them, an
   await terminal.shows(/○ 3c:ec:ef:77:01:11 +found\s+127\.77\.1\.11: maint/);
   await terminal.shows(/○ 3c:ec:ef:77:02:23 +found\s+127\.77\.1\.23: maint/);
   await terminal.presses('C-c');
-  await terminal.shows(/2 machines found \(exit code 0\)\n\s+next +rackwright plan install rack\.yaml/);
+  await terminal.shows(/\b2 .*\b0\)\n.*rackwright plan install rack\.yaml/);
 
   await terminal.runs('rackwright up rack.yaml');
-  await terminal.shows(/This destroys data on node-2\. Type its name/);
+  await terminal.shows(terminalText.confirmName('node-2'));
   await terminal.types('node-22');
-  await terminal.shows(/"node-22" does not match node-2\. Nothing has been written yet\.\n.*Type its name/);
+  await terminal.shows(terminalText.mistypedName('node-22', 'node-2'));
   await terminal.types('node-2');
-  await terminal.shows(/up: \d+ of \d+ steps in .*about \d+ min left/);
+  await terminal.shows(terminalText.progress);
   await terminal.presses('7');
   await terminal.shows(/\[7 boot\]/);
-  expect(await terminal.shows(/finished.*\(exit code 0\)/)).toContain('handed off to Flux');
+  expect(await terminal.shows(/finished.*\d\)/)).toMatch(/finished.*Flux.*\b0\)/);
 });

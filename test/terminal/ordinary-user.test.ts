@@ -21,12 +21,12 @@ it('an unprivileged user is told which permission is missing, and can discover w
   const terminal = await workstation.terminal('one');
   const discover = `${asNobody} rackwright discover --interface lo`;
   await terminal.runs(discover);
-  await terminal.shows(/Permission denied opening UDP port \d+[^]*next [^]*sudo/);
+  await terminal.shows(/UDP\D+\d+[^]*sudo[^]*platform\/port-forbidden/);
 
   await terminal.runs(`${withSockets} ${discover}`);
   await terminal.shows(/found +3c:ec:ef:77:01:11 at .*maintenance/);
   await terminal.shows(/found +3c:ec:ef:77:02:23 at .*maintenance/);
   await terminal.presses('C-c');
-  await terminal.shows(/2 machines found; fill in 1 CHANGE-ME or empty value in rack\.yaml/);
+  await terminal.shows(/\b2 .*\b1 CHANGE-ME.*rack\.yaml/);
   expect((await stat(join(workstation.directory, 'rack.yaml'))).uid).toBe(nobody);
 });

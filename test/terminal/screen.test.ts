@@ -1,19 +1,20 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { terminalText } from '../golden/terminal-text.ts';
 import type { Terminal } from './terminal.ts';
 import { Workstation } from './workstation.ts';
 
 /** Presses a key, which shows its command line, and then Enter, which runs it. */
 async function begins(terminal: Terminal, key: string, line: string): Promise<void> {
   await terminal.presses(key);
-  await terminal.sees(new RegExp(`rackwright ${line}\\s+enter to run`));
+  await terminal.sees(terminalText.confirmCommand(line));
   await terminal.presses('Enter');
 }
 
 async function endsWith(terminal: Terminal, code: number): Promise<void> {
-  const said = await terminal.sees(/Press Enter to return to the TUI\.\s*$/);
-  expect(said).toMatch(new RegExp(`Exited with code ${code}\\. Press Enter to return to the TUI\\.\\s*$`));
+  const screen = await terminal.sees(terminalText.commandEnded);
+  expect(terminalText.commandEnded.exec(screen)?.[1]).toBe(String(code));
   await terminal.presses('Enter');
   await terminal.sees(/q quit/);
 }
@@ -40,24 +41,23 @@ it.concurrent.for([
     await one.sees(/○ 3c:ec:ef:77:01:11 +found/);
     await one.sees(/○ 3c:ec:ef:77:02:23 +found/);
     await one.presses('C-c');
-    await one.answers(/to exclude from the cluster \[none\]:/);
-    await one.answers(/control planes \[1\]:/);
-    await one.sees(/install disk for node-1:/);
+    await one.answers(terminalText.wizard.exclude);
+    await one.answers(terminalText.wizard.controlPlanes);
+    await one.sees(terminalText.wizard.disk);
     await one.presses('C-c');
     await endsWith(one, 130);
 
     await begins(one, 'Enter', 'wizard --interface lo');
-    await one.sees(/Resuming from the saved draft/);
-    await one.answers(/install disk for node-1:/, '2');
-    for (const proposed of [/Cluster name/, /Default gateway/, /of DNS servers/, /of time servers/])
-      await one.answers(proposed);
-    await one.answers(/Control plane VIP in/, '127.77.0.10');
-    await one.answers(/First address of a free range/, '127.77.0.11');
+    await one.sees(/\.draft/);
+    await one.answers(terminalText.wizard.disk, '2');
+    for (const proposed of terminalText.wizard.withDefaults) await one.answers(proposed);
+    await one.answers(terminalText.wizard.vip, '127.77.0.10');
+    await one.answers(terminalText.wizard.addresses, '127.77.0.11');
     await endsWith(one, 0);
 
     await one.sees(/cp-1[^]*node-1/);
     await begins(one, 'i', 'up rack.yaml');
-    await one.answers(/destroys data on node-1/, 'node-1');
+    await one.answers(terminalText.confirmName('node-1'), 'node-1');
     await endsWith(one, 0);
     await one.sees(/node-1 +ready/);
     expect(await one.hasColour()).toBe(hasColour);
@@ -67,12 +67,12 @@ it.concurrent.for([
     await one.presses('Down');
     await one.sees(/> . node-1/);
     await begins(one, 'u', 'upgrade rack.yaml --machine node-1');
-    await one.sees(/Run these steps\?/);
+    await one.sees(terminalText.confirmSteps);
     const two = await sitDown('two');
     await two.sees(/q quit/);
     await begins(two, 'z', 'pause rack.yaml');
     await endsWith(two, 0);
-    await one.answers(/Run these steps\?/, 'y');
+    await one.answers(terminalText.confirmSteps, 'y');
     await two.presses('3');
     for (const terminal of [one, two]) await terminal.sees(/\[3 run\][^]*paused/);
     await two.resize(120, 30);
@@ -80,8 +80,8 @@ it.concurrent.for([
     await begins(two, 'Z', 'resume rack.yaml');
     await endsWith(two, 0);
     await two.presses('q');
-    await two.sees(/Still running: rackwright upgrade/);
-    await one.sees(/node-1 runs Talos v1\.13\.10/);
+    await two.sees(/: rackwright upgrade/);
+    await one.sees(/node-1 .*Talos v1\.13\.10/);
     await endsWith(one, 0);
   },
 );

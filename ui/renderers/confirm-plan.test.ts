@@ -1,5 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { describe, expect, it } from 'vitest';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { samplePlan } from '../testing/sample-run.ts';
 import { confirmPlan } from './confirm-plan.ts';
 
@@ -40,7 +41,7 @@ describe('confirmPlan', () => {
     async (typed) => {
       const { answer, said: output } = await answerTo(typed);
       expect(answer).toBe('no');
-      expect(output).toContain('Nothing was written.');
+      expect(output).toMatch(/\[y\/N\]\s+\w.*\n$/);
     },
   );
 
@@ -54,18 +55,23 @@ describe('confirmPlan', () => {
   it('prompts again after a typo and echoes the input', async () => {
     const name = await answerTo(['node-11\n', 'node-1\n'], ['node-1']);
     expect(name.answer).toBe('yes');
-    expect(name.said).toContain('"node-11" does not match node-1. Nothing has been written yet.');
+    expect(name.said).toMatchInlineSnapshot(`
+      "This destroys data on node-1. Type its name to confirm, or Enter to cancel: "node-11" does not match node-1. Nothing has been written yet.
+      This destroys data on node-1. Type its name to confirm, or Enter to cancel: "
+    `);
     const yes = await answerTo(['yy\n', 'y\n']);
     expect(yes.answer).toBe('yes');
-    expect(yes.said).toContain('Type y or n.');
+    expect(yes.said).toMatchInlineSnapshot(`
+      "Write 2 disks and run these steps? [y/N] Type y or n. Nothing has been written yet.
+      Write 2 disks and run these steps? [y/N] "
+    `);
   });
 
   it('prompts for each machine and stops at the first refusal', async () => {
     const names = ['node-1', 'node-2'];
     const both = await answerTo(['node-1\n', 'node-2\n'], names);
     expect(both.answer).toBe('yes');
-    expect(both.said).toContain('data on node-1.');
-    expect(both.said).toContain('data on node-2.');
+    expect(both.said).toMatch(mentions('node-1', 'node-2'));
     expect((await answerTo(['node-1\n', 'node-1\n', 'no\n'], names)).answer).toBe('no');
     const none = await answerTo(['\n'], names);
     expect(none.answer).toBe('no');
@@ -73,19 +79,25 @@ describe('confirmPlan', () => {
   });
 
   it('states how many disks are written and which machine loses data', async () => {
-    expect((await answerTo('n\n')).said).toContain('Write 2 disks');
-    expect((await answerTo('n\n', ['node-1'])).said).toContain('This destroys data on node-1. Type its name');
+    expect((await answerTo('n\n')).said).toMatchInlineSnapshot(`
+      "Write 2 disks and run these steps? [y/N] Nothing was written.
+      "
+    `);
+    expect((await answerTo('n\n', ['node-1'])).said).toMatchInlineSnapshot(`
+      "This destroys data on node-1. Type its name to confirm, or Enter to cancel: Nothing was written.
+      "
+    `);
   });
 
   it('refuses without a terminal and names the required flag', async () => {
     const plain = await answerTo(undefined, [], { isTTY: false });
     expect(plain.answer).toBe('no');
-    expect(plain.said).toContain('Add --yes to');
+    expect(plain.said).toContain('--yes');
     const lossy = await answerTo(undefined, ['node-1'], { isTTY: false });
     expect(lossy.answer).toBe('no');
-    expect(lossy.said).toContain('--yes and --confirm node-1');
+    expect(lossy.said).toMatch(mentions('--yes', '--confirm node-1'));
     const more = await answerTo(undefined, ['node-1', 'node-2'], { isTTY: false });
-    expect(more.said).toContain('--yes and --confirm rack-7');
+    expect(more.said).toMatch(mentions('--yes', '--confirm rack-7'));
   });
 
   it('returns no when aborted, and stops reading input', async () => {

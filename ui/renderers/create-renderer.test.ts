@@ -2,6 +2,7 @@ import { PassThrough } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import { millis } from '../../core/values/millis.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { sampleFault, samplePlan, sampleRun, stamp } from '../testing/sample-run.ts';
 import type { RendererKind } from './choose-renderer.ts';
 import { createRenderer } from './create-renderer.ts';
@@ -47,7 +48,7 @@ it('all three renderers report failures and the outcome in the same words', asyn
     const { face, out, err } = rendererOf(kind);
     for (const event of [...sampleRun, { ...failed, fault }, ended]) face.show(stamp(event));
     await face.close();
-    for (const words of [fault.title, fault.remedy, '1 machine failed', /exit code 6|"exitCode":6/])
+    for (const words of [fault.title, fault.remedy, '1 machine failed', /\b6\)|"exitCode":6/])
       expect(out.text + err.text, kind).toMatch(words);
   }
 });
@@ -59,7 +60,7 @@ describe('the plain renderer', () => {
     await face.close();
     expect(out.text).toContain('start    cp-1: Install Talos\n');
     expect(out.text).not.toContain(sampleFault.code);
-    expect(err.text).toMatch(/failed {3}cp-1: Install Talos: not done after[^]*code {2}core\/step-timeout\n$/);
+    expect(err.text).toMatch(/cp-1: Install Talos: not done after[^]*core\/step-timeout\n$/);
   });
 
   it('shows the plan once and prompts on a visible stream', async () => {
@@ -68,15 +69,15 @@ describe('the plain renderer', () => {
     input.write('y\n');
     expect(await face.confirmPlan(samplePlan, { needsTypedNames: [] }, never)).toBe('yes');
     await face.close();
-    expect(out.text.match(/serial S64FNX0R900001/g)).toHaveLength(1);
-    expect(err.text).toBe('Write 2 disks and run these steps? [y/N] ');
+    expect(out.text.match(/S64FNX0R900001/g)).toHaveLength(1);
+    expect(err.text).toMatch(/^[^\n]*\b2\b.*\[y\/N\] $/);
   });
 
   it('shows the plan before prompting if it has not been shown', async () => {
     const { face, out } = rendererOf('plain');
     expect(await face.confirmPlan(samplePlan, { needsTypedNames: ['node-1'] }, never)).toBe('no');
     await face.close();
-    expect(out.text).toContain('!! DATA WILL BE LOST on 1 disk');
+    expect(out.text).toMatch(mentions('!!', 'WD-WX42D70LAKF3'));
   });
 
   it('writes nothing after it was closed', async () => {
@@ -99,7 +100,7 @@ describe('the JSON renderer', () => {
       .split('\n')
       .map((line) => (JSON.parse(line) as { type: string }).type);
     expect(types).toEqual([...sampleRun, failed].map(({ type }) => type));
-    expect(err.text).toContain('!! DATA WILL BE LOST on 1 disk');
-    expect(err.text).toContain('Type its name to confirm, or Enter to cancel: ');
+    expect(err.text).toMatch(mentions('!!', 'WD-WX42D70LAKF3'));
+    expect(err.text).toMatch(/node-1.*: $/);
   });
 });

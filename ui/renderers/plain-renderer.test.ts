@@ -2,6 +2,7 @@ import { PassThrough } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { stamp } from '../testing/sample-run.ts';
 import { createPlainRenderer } from './plain-renderer.ts';
@@ -38,11 +39,13 @@ describe('plain output', () => {
 
   it('has a drain that found nothing to evict', async () => {
     const drained: Event = { type: 'step.done', step: 'drain/cp-1', title: 'Drain cp-1', alreadyDone: true };
-    expect(await linesOf([drained])).toEqual(['done Drain cp-1 (no change needed)']);
+    expect(await linesOf([drained])).toEqual([mentioning('done', 'Drain cp-1')]);
   });
 
   it('has machine stages in a command that only watches machines', async () => {
-    expect(await linesOf([seen], { command: 'serve rack.yaml' })).toEqual(['seen cp-1 at 10.0.0.11: running']);
+    expect(await linesOf([seen], { command: 'serve rack.yaml' })).toEqual([
+      mentioning('seen', 'cp-1', '10.0.0.11', 'running'),
+    ]);
   });
 
   it('reports the latest reason of a lasting wait, once for machines that share it', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { foldView } from '../run/fold-view.ts';
 import { emptyView } from '../run/run-view.ts';
 import { macOf, sampleFault, samplePlan, sampleRun, stamp, started } from '../testing/sample-run.ts';
@@ -78,12 +79,12 @@ describe('renderPlain', () => {
   it('keeps the lines of a multi-line fault', () => {
     const fault = { ...sampleFault, title: 'rack.yaml has 2 problems:\n  3:1 one\n  9:1 other' };
     const [line] = linesOf([{ type: 'run.finished', outcome: 'not started', exitCode: 4, fault }]);
-    expect(line).toContain('\n    rack.yaml has 2 problems:\n      3:1 one\n      9:1 other\n    state');
+    expect(line).toContain('\n    rack.yaml has 2 problems:\n      3:1 one\n      9:1 other\n');
   });
 
   it('prints one dropped packet per reason', () => {
     const dropped: Event = { type: 'packet.dropped', from: '0.0.0.0', reason: 'too short' };
-    expect(linesOf([dropped, dropped])).toEqual(['2026-09-11T10:00:00Z dropped  packet from 0.0.0.0: too short']);
+    expect(linesOf([dropped, dropped])).toEqual([mentioning('dropped', '0.0.0.0', 'too short')]);
     const flood = Array.from({ length: 500 }, (_, index): Event => ({ ...dropped, reason: `reason ${index}` }));
     expect(linesOf(flood)).toHaveLength(20);
   });
@@ -107,10 +108,12 @@ describe('renderPlain', () => {
       done,
       { ...done, alreadyDone: true },
     ]);
-    expect(lines.slice(1)).toEqual([
-      '2026-09-11T10:00:01Z done     Bootstrap etcd (1s)',
-      '2026-09-11T10:00:02Z done     Bootstrap etcd (no change needed)',
-    ]);
+    expect(lines.slice(1)).toMatchInlineSnapshot(`
+      [
+        "2026-09-11T10:00:01Z done     Bootstrap etcd (1s)",
+        "2026-09-11T10:00:02Z done     Bootstrap etcd (no change needed)",
+      ]
+    `);
   });
 
   it('prints a fault with its location, state and remedy', () => {
@@ -121,15 +124,15 @@ describe('renderPlain', () => {
     };
     expect(
       linesOf([{ type: 'step.failed', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1', fault }]),
-    ).toEqual([
+    ).toMatchInlineSnapshot(`
       [
-        '2026-09-11T10:00:00Z failed   cp-1: Install Talos: two disks fit',
-        '    at    rack.yaml:31:5 machines[0].disk',
-        '    state What was done so far stays.',
-        '    next  Run the same command again.',
-        '    code  core/step-timeout',
-      ].join('\n'),
-    ]);
+        "2026-09-11T10:00:00Z failed   cp-1: Install Talos: two disks fit
+          at    rack.yaml:31:5 machines[0].disk
+          state What was done so far stays.
+          next  Run the same command again.
+          code  core/step-timeout",
+      ]
+    `);
   });
 
   it('does not repeat a step title that the fault contains', () => {
@@ -148,10 +151,11 @@ describe('renderPlain', () => {
       fault: sampleFault,
       next: 'rackwright up rack.yaml',
     };
-    expect(linesOf([failed, finished])[1]).toBe(
-      '2026-09-11T10:00:01Z ended    1 step failed (exit code 6)\n    next  rackwright up rack.yaml',
-    );
-    expect(linesOf([finished])[0]).toContain('code  core/step-timeout');
+    expect(linesOf([failed, finished])[1]).toMatchInlineSnapshot(`
+      "2026-09-11T10:00:01Z ended    1 step failed (exit code 6)
+          next  rackwright up rack.yaml"
+    `);
+    expect(linesOf([finished])[0]).toContain('core/step-timeout');
   });
 
   it('uses ASCII on a terminal without UTF-8', () => {

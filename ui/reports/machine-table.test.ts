@@ -52,19 +52,59 @@ describe('renderMachineTable', () => {
 describe('describeMachine', () => {
   it('marks each unknown value, with the reason', () => {
     const text = describeMachine({ ...bare, unknown: [{ fact: 'memory', why: 'it does not say' }] }, style).join('\n');
-    for (const what of ['UUID: ', 'Vendor: ', 'Secure Boot: ', 'Memory: '])
-      expect(text).toMatch(new RegExp(`${what} +unknown`));
-    expect(text).toMatch(/Disks:\n {2}unknown/);
+    expect(text).toMatchInlineSnapshot(`
+      "Name:           not in a rack file
+      Identity:       52:54:00:00:00:01 (it tells no UUID)
+      UUID:           unknown
+      MAC addresses:  52:54:00:00:00:01
+      State:          booting
+      Address:        unknown
+      Last seen:      unknown
+      Vendor:         unknown
+      Product:        unknown
+      Serial:         unknown
+      Firmware:       unknown
+      Secure Boot:    unknown
+      Memory:         unknown
+
+      Processors:
+        unknown
+
+      Memory modules:
+        unknown
+
+      Links:
+        unknown
+
+      Disks:
+        unknown
+
+      Leftovers from a previous Talos install:
+        unknown
+
+      Unknown:
+        memory: it does not say"
+    `);
     expect(text).toContain('memory: it does not say');
   });
 
   it('does not report an uninspected disk as blank', () => {
     const disk = { name: 'sda', path: '/dev/sda', sizeBytes: '1000', rotational: false, readOnly: false };
-    expect(describeMachine({ ...bare, disks: [disk] }, style).join('\n')).toContain('contents not inspected yet');
+    const diskLines = (one: typeof disk) =>
+      describeMachine({ ...bare, disks: [one] }, style).filter((line) => line.includes('sda') || /^ {4}/.test(line));
     const blank = { ...disk, signatures: [], contents: [] };
-    expect(describeMachine({ ...bare, disks: [blank] }, style).join('\n')).toContain(
-      'blank (Talos found no signatures)',
-    );
+    expect([diskLines(disk), diskLines(blank)]).toMatchInlineSnapshot(`
+      [
+        [
+          "  /dev/sda 1 kB no serial",
+          "    contents not inspected yet",
+        ],
+        [
+          "  /dev/sda 1 kB no serial",
+          "    blank (Talos found no signatures)",
+        ],
+      ]
+    `);
   });
 });
 

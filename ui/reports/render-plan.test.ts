@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MachineProof, PlannedDisk } from '../../core/plan/plan-view.ts';
+import { mentions } from '../../test/fakes/mentions.ts';
 import { samplePlan } from '../testing/sample-run.ts';
 import { renderPlan } from './render-plan.ts';
 
@@ -7,6 +8,15 @@ const withDisk = (writes: PlannedDisk) => ({
   ...samplePlan,
   machines: samplePlan.machines.slice(0, 1).map((machine) => ({ ...machine, writes })),
 });
+
+/** The lines that the sample plan does not have. */
+function addedLines(text: string): string {
+  const usual = renderPlan(samplePlan).split('\n');
+  return text
+    .split('\n')
+    .filter((line) => !usual.includes(line))
+    .join('\n');
+}
 
 describe('renderPlan', () => {
   it('shows each machine, the serial of its target disk, the data that is lost, and the steps', () => {
@@ -36,13 +46,19 @@ describe('renderPlan', () => {
 
   it('lists the gates that would block the run now, with their machines', () => {
     const gate = { gate: 'neighbours', title: '', isFinal: false, machines: ['cp-1'] };
-    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'wait', says: 'node-9 is away' }] })).toContain(
-      '!! nodes-ready delays cp-1: node-9 is away',
+    const withGate = (result: { status: 'wait' | 'pass'; says?: string }) =>
+      addedLines(renderPlan({ ...samplePlan, gates: [{ ...gate, ...result }] }));
+    expect(withGate({ status: 'wait', says: 'node-9 is away' })).toMatchInlineSnapshot(`
+      "Gates that do not pass now:
+        !! nodes-ready delays cp-1: node-9 is away"
+    `);
+    expect(withGate({ status: 'pass' })).toMatchInlineSnapshot(
+      `"Gates passed (some can only be evaluated later, before their step)."`,
     );
-    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass' }] })).toContain('Gates passed');
-    expect(renderPlan({ ...samplePlan, gates: [{ ...gate, status: 'pass', says: 'node-9 is away' }] })).toContain(
-      '!! nodes-ready is overridden for cp-1: node-9 is away',
-    );
+    expect(withGate({ status: 'pass', says: 'node-9 is away' })).toMatchInlineSnapshot(`
+      "Gates that do not pass now:
+        !! nodes-ready is overridden for cp-1: node-9 is away"
+    `);
   });
 
   it('names every disk of a pool', () => {
@@ -54,16 +70,22 @@ describe('renderPlan', () => {
     }));
     const machines = samplePlan.machines.map(({ writes: _, ...machine }) => ({ ...machine, pool }));
     const text = renderPlan({ ...samplePlan, machines });
-    expect(text).toMatch(/writes \/dev\/sdb, serial S1, 1.92 TB\n.*\n +writes \/dev\/sdb, serial S2/);
-    expect(text).toContain('4 disks will be written; no existing data was found.');
+    expect(addedLines(text)).toMatchInlineSnapshot(`
+      "    writes /dev/sdb, serial S1, 1.92 TB
+          writes /dev/sdb, serial S2, 1.92 TB
+          writes /dev/sdb, serial S1, 1.92 TB
+          writes /dev/sdb, serial S2, 1.92 TB
+      4 disks will be written; no existing data was found."
+    `);
   });
 
   it('lists each gate once', () => {
     const gates = [{ id: 'checks', title: 'the machine is fit' }];
     const steps = samplePlan.steps.map((step) => (step.machine === undefined ? step : { ...step, gates }));
-    expect(renderPlan({ ...samplePlan, steps })).toContain(
-      'Gates, evaluated again right before their steps:\n  the machine is fit (2 steps)\n',
-    );
+    expect(addedLines(renderPlan({ ...samplePlan, steps }))).toMatchInlineSnapshot(`
+      "Gates, evaluated again right before their steps:
+        the machine is fit (2 steps)"
+    `);
   });
 
   it('shows how each machine was verified, and repeats unverified ones at the prompt', () => {
@@ -76,11 +98,34 @@ describe('renderPlan', () => {
           known: { kind, because: 'a reason' },
         })),
       });
-    expect(known('proven')).toContain('    verified: a reason\n');
-    expect(known('compared')).toContain('    verified by you: a reason\n');
-    expect(known('trusted')).toContain('    trusted network: a reason\n');
-    expect(known('trusted')).not.toContain('UNVERIFIED');
-    expect(known('claimed')).toMatch(/!! UNVERIFIED: a reason.*!! UNVERIFIED: by approving.* cp-1,\s+node-1/s);
+    expect(addedLines(known('proven'))).toMatchInlineSnapshot(`
+      "    certificate X
+          verified: a reason
+          certificate X
+          verified: a reason"
+    `);
+    expect(addedLines(known('compared'))).toMatchInlineSnapshot(`
+      "    certificate X
+          verified by you: a reason
+          certificate X
+          verified by you: a reason"
+    `);
+    expect(addedLines(known('trusted'))).toMatchInlineSnapshot(`
+      "    certificate X
+          trusted network: a reason
+          certificate X
+          trusted network: a reason"
+    `);
+    expect(addedLines(known('claimed'))).toMatchInlineSnapshot(`
+      "    certificate X
+          !! UNVERIFIED: a reason; compare the certificate fingerprint with the one
+            on its console
+          certificate X
+          !! UNVERIFIED: a reason; compare the certificate fingerprint with the one
+            on its console
+      !! UNVERIFIED: by approving, you confirm that the certificates of cp-1,
+        node-1 match those on their consoles."
+    `);
   });
 
   it('fits 80 columns with long names', () => {
@@ -106,8 +151,11 @@ describe('renderPlan', () => {
 
   it('falls back to the WWID, and reports a disk that has neither', () => {
     const disk = { path: '/dev/sda', sizeBytes: '1', signatures: [] };
-    expect(renderPlan(withDisk({ ...disk, wwid: 'naa.5000c500a1b2c3d4' }))).toContain('wwid naa.5000c500a1b2c3d4');
-    expect(renderPlan(withDisk(disk))).toContain('no serial and no wwid');
+    expect(renderPlan(withDisk({ ...disk, wwid: 'naa.5000c500a1b2c3d4' }))).toContain('naa.5000c500a1b2c3d4');
+    expect(addedLines(renderPlan(withDisk(disk)))).toMatchInlineSnapshot(`
+      "    writes /dev/sda, no serial and no wwid (/dev/sda), 1 B
+      1 disk will be written; no existing data was found."
+    `);
   });
 
   it('warns of data loss twice, the second time after the steps', () => {
@@ -120,14 +168,20 @@ describe('renderPlan', () => {
   it('does not warn for blank disks', () => {
     const text = renderPlan(withDisk({ path: '/dev/sda', serial: 'A', sizeBytes: '1', signatures: [] }));
     expect(text).not.toContain('!!');
-    expect(text).toContain('1 disk will be written; no existing data was found.');
+    expect(addedLines(text)).toMatchInlineSnapshot(`
+      "    writes /dev/sda, serial A, 1 B
+      1 disk will be written; no existing data was found."
+    `);
   });
 
   it('reports that an installed machine keeps its disk', () => {
     const machines = samplePlan.machines.map(({ writes: _, ...machine }) => machine);
     const text = renderPlan({ ...samplePlan, machines });
-    expect(text).toContain('no disk is wiped: Talos is already installed');
-    expect(text).toContain('No disk will be wiped.');
+    expect(addedLines(text)).toMatchInlineSnapshot(`
+      "    no disk is wiped: Talos is already installed
+          no disk is wiped: Talos is already installed
+      No disk will be wiped."
+    `);
   });
 
   it('lists a wiped partition among the losses', () => {
@@ -136,8 +190,21 @@ describe('renderPlan', () => {
       .slice(0, 1)
       .map(({ writes: _, ...machine }) => ({ ...machine, wipesPartition }));
     const text = renderPlan({ ...samplePlan, machines });
-    expect(text).toContain('!! DATA WILL BE LOST on 1 partition:\n   cp-1 EPHEMERAL: etcd data');
-    expect(text).not.toMatch(/no disk/i);
+    expect(text).toMatchInlineSnapshot(`
+      "Plan 3f9c2a10b7d8 for rack-7
+
+      cp-1 (controlplane): 10.0.0.101 -> 10.0.0.11
+          uuid 4c4c4544-0042-3510-8052-b4c04f593101, mac 52:54:00:00:00:01
+          wipes partition EPHEMERAL
+          !! DESTROYS existing data: etcd data
+
+      Steps (each starts when its dependencies are done):
+        1. cp-1, node-1: Install Talos
+        2. Bootstrap etcd
+
+      !! DATA WILL BE LOST on 1 partition:
+         cp-1 EPHEMERAL: etcd data"
+    `);
   });
 
   it('is plain ASCII even if a disk model is not', () => {
@@ -165,21 +232,39 @@ describe('renderPlan with checks', () => {
   const text = renderPlan(checked);
 
   it('shows failed checks with their remedy per machine, and counts the rest', () => {
-    expect(text).toContain('    certificate c2hh\n');
-    expect(text).toContain('    checks: 1 passed; unknown: memory\n');
-    expect(text).toContain('    no disk is written: blocked by cpu\n');
-    expect(text).toContain('    !! FAILED cpu: It has 0 cores.\n');
-    expect(text).toContain('Use another.');
-    expect(text).toContain('1 disk will be written');
+    expect(text).toMatchInlineSnapshot(`
+      "Plan 3f9c2a10b7d8 for rack-7
+
+      cp-1 (controlplane): 10.0.0.101 -> 10.0.0.11
+          uuid 4c4c4544-0042-3510-8052-b4c04f593101, mac 52:54:00:00:00:01
+          certificate c2hh
+          writes /dev/nvme0n1, serial S64FNX0R900001, 480 GB SAMSUNG
+            MZQL2480HCJR-00A07
+          no existing data detected
+          checks: 1 passed; unknown: memory
+
+      node-1 (worker): 10.0.0.102 -> 10.0.0.12
+          uuid 4c4c4544-0042-3510-8052-b4c04f593102, mac 52:54:00:00:00:02
+          no disk is written: blocked by cpu
+          !! FAILED cpu: It has 0 cores.
+             Use another.
+          checks: 0 passed
+
+      Rack-wide checks:
+          overridden vip: It is taken. Reason: it is mine
+          checks: 0 passed
+
+      Steps (each starts when its dependencies are done; estimate: 33 minutes):
+        1. cp-1, node-1: Install Talos
+        2. Bootstrap etcd
+
+      1 disk will be written; no existing data was found."
+    `);
   });
 
   it('shows overridden checks with the reason', () => {
-    expect(text).toMatch(/Rack-wide checks:\n {4}overridden vip: It is taken\. Reason: it is mine\n/);
-    expect(text).not.toContain('FAILED vip');
-  });
-
-  it('labels the duration as an estimate', () => {
-    expect(text).toContain('estimate: 33 minutes)');
+    expect(text).toMatch(mentions('vip', 'It is taken.', 'it is mine'));
+    expect(text).not.toMatch(/!!.*vip/);
   });
 
   it('shows the key values of a new config, and every value of a change', () => {
@@ -191,9 +276,17 @@ describe('renderPlan with checks', () => {
     ]);
     expect(fresh).toContain('machine.type controlplane');
     expect(fresh).not.toContain('machine.token');
-    expect(fresh).toContain('and 1 more value (see the plan file)');
+    expect(addedLines(fresh)).toMatchInlineSnapshot(`
+      "    new machine config:
+            machine.type controlplane
+            and 1 more value (see the plan file)
+      1 disk will be written; no existing data was found."
+    `);
     const change = withChanges([{ document: 'main', path: 'machine.sysctls.x', before: '1', after: '2' }]);
     expect(change).toContain('machine.sysctls.x - 1 + 2');
-    expect(withChanges([])).toContain('config: no change');
+    expect(addedLines(withChanges([]))).toMatchInlineSnapshot(`
+      "    config: no change
+      1 disk will be written; no existing data was found."
+    `);
   });
 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { StatusLine } from '../../core/status-line.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { renderStatus } from './render-status.ts';
 
 it('shows the next command below each line, and at most three lines of one kind', () => {
@@ -11,7 +12,7 @@ it('shows the next command below each line, and at most three lines of one kind'
   const lines = [...[1, 2, 3, 4, 5].map(unreachable), summary];
   expect(renderStatus(lines, { isUtf8: true })).toEqual([
     ...[1, 2, 3].map((id) => `WARNING   node-${id} is silent.\n          → rackwright describe machine node-${id}`),
-    '          and 2 more of this kind; use -o wide to list all',
+    mentioning(2, '-o wide'),
     'OK        Flux has applied a.',
   ]);
 });

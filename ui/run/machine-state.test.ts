@@ -11,7 +11,7 @@ const steps = (...statuses: StepStatus[]) => ({
 
 describe('stateOf', () => {
   it('is "not seen" until the machine is observed', () => {
-    expect(stateOf(machine, steps()).word).toBe('not seen');
+    expect(stateOf(machine, steps()).word).toMatchInlineSnapshot(`"not seen"`);
   });
 
   it('uses the Talos stage name', () => {
@@ -37,7 +37,7 @@ describe('stateOf', () => {
   });
 
   it('ignores the steps of other machines', () => {
-    expect(stateOf({ ...machine, name: 'cp-2' }, steps('failed')).word).toBe('not seen');
+    expect(stateOf({ ...machine, name: 'cp-2' }, steps('failed'))).toBe(stateOf(machine, steps()));
   });
 
   it('has one printable ASCII glyph for each state, so that colour is never needed', () => {

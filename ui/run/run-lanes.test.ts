@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event } from '../../core/event.ts';
 import { millis } from '../../core/values/millis.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { macOf, sampleFault, samplePlan, sampleRun, started, viewAfter } from '../testing/sample-run.ts';
 import { type Lane, lanesOf } from './run-lanes.ts';
 import type { RunView } from './run-view.ts';
@@ -13,18 +14,25 @@ const textOf = ({ name, state, done, does, why }: Lane) =>
 
 describe('the lanes of a run', () => {
   it('cover machines, rack-wide steps, unknown machines and the boot server, active first', () => {
-    expect(show(viewAfter(...sampleRun))).toEqual([
-      '* cp-1 0/1 Install Talos: the installer writes /dev/nvme0n1',
-      '= 52:54:00:00:00:09 held: 10.0.0.109: not in the rack file',
-      '@ eth1 serving boots: at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB',
-      '. rack-7 0/1 next: Bootstrap etcd: ',
-      'o node-1 0/1 next: Install Talos: ',
-    ]);
+    expect(show(viewAfter(...sampleRun))).toMatchInlineSnapshot(`
+      [
+        "* cp-1 0/1 Install Talos: the installer writes /dev/nvme0n1",
+        "= 52:54:00:00:00:09 held: 10.0.0.109: not in the rack file",
+        "@ eth1 serving boots: at 10.0.0.1; last talos-amd64.efi to 10.0.0.101, 91.2 MB",
+        ". rack-7 0/1 next: Bootstrap etcd: ",
+        "o node-1 0/1 next: Install Talos: ",
+      ]
+    `);
   });
 
   it('show the boot progress of each machine before there is a plan', () => {
     const boot: Event = { type: 'boot.decided', mac: macOf(1), machine: 'cp-1', firmware: 'BIOS', decision: 'iPXE' };
-    expect(show(viewAfter(started, boot))).toEqual(['> cp-1 booting: BIOS: iPXE', '. node-1 not seen: ']);
+    expect(show(viewAfter(started, boot))).toMatchInlineSnapshot(`
+      [
+        "> cp-1 booting: BIOS: iPXE",
+        ". node-1 not seen: ",
+      ]
+    `);
   });
 
   it('sort failed lanes first and finished lanes last', () => {
@@ -45,13 +53,15 @@ describe('the lanes of a run', () => {
     const plan = { ...samplePlan, steps: samplePlan.steps.slice(0, 1) };
     const seen: Event = { type: 'machine.observed', machine: 'cp-1', address: '10.0.0.11', stage: 'running' };
     expect(show(viewAfter(started, seen, { type: 'plan.proposed', plan }))).toEqual([
-      '. cp-1 0/1 next: Install Talos: ',
+      mentioning('. cp-1 0/1', 'Install Talos'),
     ]);
   });
 
   it('omit machines without steps in the plan', () => {
     const plan = { ...samplePlan, steps: samplePlan.steps.slice(0, 1) };
-    expect(show(viewAfter(started, { type: 'plan.proposed', plan }))).toEqual(['. cp-1 0/1 next: Install Talos: ']);
+    expect(show(viewAfter(started, { type: 'plan.proposed', plan }))).toEqual([
+      mentioning('. cp-1 0/1', 'Install Talos'),
+    ]);
   });
 
   it('estimate the remaining time from step estimates minus elapsed time', () => {

@@ -133,7 +133,7 @@ describe('a candidate for a class', () => {
     expect(intent(talosless(1), specWith())).toMatchObject({ kind: 'boot' });
     expect(intent(talosless(1), exampleSpec())).toEqual({
       kind: 'hold',
-      reason: expect.any(String),
+      reason: expect.any(String) as string,
       isUnknownMachine: true,
     });
     const { spec } = selectClassMachines(specWith(), rackOf(unknownMachine(1, 256), unknownMachine(2, 256)), now);

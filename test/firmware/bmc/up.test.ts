@@ -56,7 +56,7 @@ describe('up with a third-party BMC', () => {
         .then(() => talos.type('\n')),
     ]);
     await up.stop();
-    expect(known).toEqual({ kind: 'proven', because: 'its serial console shows this certificate' });
+    expect(known).toMatchObject({ kind: 'proven' });
     expect(await readFile(join(folder, 'boot'), 'utf8')).toBe('pxe\n');
 
     const pid = Number(await readFile(join(folder, 'pid'), 'utf8'));

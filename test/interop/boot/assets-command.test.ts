@@ -8,6 +8,7 @@ import { runCli } from '../../../bin/run-cli.ts';
 import { peImage } from '../../../pxe/assets/pe.fixture.ts';
 import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
 import { SimFactory } from '../../../simulator/sim-factory.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 
 const schematic = '376567988ad370138ad8b2698212367b8edcb69b5fd68c80be1f2ec7d603b4ba';
 let directory: string;
@@ -38,8 +39,10 @@ describe('rackwright assets', () => {
     expect([dry.code, factory.requests]).toEqual([2, []]);
     expect(dry.out).toContain(keys[0]);
     expect((await cli('pull')).code).toBe(0);
-    expect(await cli('pull')).toMatchObject({ code: 0, out: 'All boot assets are cached.\n' });
-    expect((await cli('verify')).out).toBe(keys.map((key) => `${key} matches its pin\n`).join(''));
+    const fetched = factory.requests.length;
+    expect([(await cli('pull')).code, factory.requests.length]).toEqual([0, fetched]);
+    const verified = await cli('verify');
+    expect([verified.code, verified.out.trimEnd().split('\n')]).toEqual([0, keys.map((key) => mentioning(key))]);
     const { items } = JSON.parse((await cli('list', '-o', 'json')).out) as { items: object[] };
     expect(items).toMatchObject(keys.map((key) => ({ key, isCached: true, from: factory.url })));
     expect((await cli('list', '-o', 'name')).out).toBe(keys.map((key) => `${key}\n`).join(''));
@@ -54,7 +57,7 @@ describe('rackwright assets', () => {
     await rm(join(directory, 'rackwright.lock'));
     expect(await cli('verify')).toMatchObject({
       code: 4,
-      err: expect.stringContaining('is not in the cache') as string,
+      err: mentioning('pxe/asset-missing'),
     });
     expect((await cli('import', 'rack.bundle')).code).toBe(0);
     expect((await cli('verify')).code).toBe(0);

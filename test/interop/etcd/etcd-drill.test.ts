@@ -12,6 +12,7 @@ import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { runProgramFor } from '../../../bin/adapters/host/run-program.ts';
 import type { RunProgram } from '../../../core/ports.ts';
 import { createAgeIdentity, encryptStream } from '../../../talos/index.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 
 let folder: string;
 let identity: string;
@@ -59,6 +60,6 @@ it('restores a real etcd from the newest backup and leaves no plaintext behind',
 
 it('reports that a backup was only read when etcd is not installed', async () => {
   const done = await drill(async () => ({ output: 'ENOENT' }));
-  expect(done).toMatchObject({ revision: 8, onlyRead: 'etcd is not installed on this computer' });
+  expect(done).toMatchObject({ revision: 8, onlyRead: mentioning('etcd') });
   expect(done.by).toBeUndefined();
 });

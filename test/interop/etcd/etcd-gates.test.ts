@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { forfeitEtcdLeadership } from '../../../agent/disruption/forfeit-leadership.ts';
 import { quorumBlocker } from '../../../agent/disruption/gates/etcd-quorum-gate.ts';
 import { queryEtcdCluster, type UseEtcdClient } from '../../../rack/access/etcd-cluster.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { freeUrl, type RealMember, startEtcd, stopEtcd } from './real-etcd.ts';
 import { statusOfMember, talosOfMember } from './talos-of-member.ts';
 
@@ -68,7 +69,7 @@ describe('a real three-member etcd', () => {
   it('allows stopping no member while a fourth is joining', async () => {
     const { etcdctl } = memberOf('cp-1');
     const output = await etcdctl('member', 'add', 'cp-4', '--learner', `--peer-urls=${await freeUrl(address)}`);
-    expect(await evaluate()).toEqual(names.map(() => expect.stringMatching(/ is still joining etcd$/) as string));
+    expect(await evaluate()).toEqual(names.map(() => mentioning('etcd')));
     // etcdctl pads an ID to 16 characters with spaces.
     await etcdctl('member', 'remove', /Member +(\w+) added/.exec(output)?.[1] ?? '');
     expect(await evaluate()).toEqual(['may go', 'may go', 'may go']);
@@ -91,7 +92,7 @@ describe('a real three-member etcd', () => {
     child.kill('SIGKILL');
     await once(child, 'exit');
     const [first, second, third] = await evaluate();
-    const needed = expect.stringMatching(/^cp-3 is not healthy, and quorum requires 2 of 3 members: /) as string;
+    const needed = mentioning('cp-3', 2, 3);
     expect([first, second]).toEqual([needed, needed]);
     // Quorum would be unaffected, but a node whose etcd is down has to be investigated first.
     expect(third).not.toBe('may go');

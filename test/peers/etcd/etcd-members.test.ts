@@ -16,7 +16,6 @@ import { corruptMembers } from '../../../rack/access/corrupt-members.ts';
 import { queryEtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 import { scaledClock } from '../../../simulator/time/scaled-clock.ts';
 import { talosFailed } from '../../../talos/wire/talos-faults.ts';
-import { applyStep } from '../../fakes/apply-step.ts';
 import { MemoryFiles } from '../../fakes/memory-files.ts';
 import { type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { statusOfMember, talosOfMember } from '../../interop/etcd/talos-of-member.ts';
@@ -187,7 +186,9 @@ describe('real etcd members', () => {
       );
     expect(await run(await planFor(1))).toEqual(['installer/quorum-in-danger']);
     const plan = await planFor(0);
-    await expect(applyStep(plan.at(-1)!)).rejects.toThrow('still has a member that it reports as corrupt');
+    expect(
+      await plan.at(-1)?.check({ uncertain: false, confirmed: false }, new AbortController().signal),
+    ).toMatchObject({ kind: 'blocked' });
     expect(await run(plan)).toEqual([]);
     await etcdctl('put', 'a', 'b');
     expect(await etcdctl('get', '/registry/secrets/a')).toContain('the right data');

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { digText, isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
+import { mentions } from '../../fakes/mentions.ts';
 import { hangLimit } from '../../runner/hang-limit.ts';
 import { expectExit } from '../../sim/harness/expect-exit.ts';
 import { startLargeTestRack } from '../../sim/harness/start-large-test-rack.ts';
@@ -108,7 +109,7 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
     );
     expectExit(run, 130);
     expect(reasons(run).join('\n')).toMatch(
-      /blocked by a PodDisruptionBudget.*ledger[^]*\(ReplicaSet .*\): PodDisruptionBudget default\/ledger allows 0 disruptions since 20.*\(1 healthy, 1 required\)/,
+      /PodDisruptionBudget.*ledger[^]*ReplicaSet.*PodDisruptionBudget default\/ledger\D+0\D+20.*\b1\b.*\b1\b/,
     );
     expect([witness.fewest.get('ledger'), await cordoned(), written()]).toEqual([undefined, [], []]);
   });
@@ -120,7 +121,7 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
     await untilServing(601);
     const run = await testRack.run([...command, '--machine', name]);
     expectExit(run, 0);
-    expect(reasons(run).join('\n')).toMatch(/tolerate the cordon.*default\/operator/);
+    expect(reasons(run).join('\n')).toMatch(mentions('default/operator'));
     await kube.apply(workload('Deployment', 'operator', { replicas: 0 }, pinned));
     await untilServing(600);
   });

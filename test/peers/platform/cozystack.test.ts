@@ -5,6 +5,7 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { handOffPlan } from '../../../installer/hand-off/hand-off-plan.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
+import { mentions } from '../../fakes/mentions.ts';
 import { runSteps } from '../flux-controllers/run-hand-off.ts';
 import { buildControlPlane } from '../kube-apiserver/build-control-plane.ts';
 import { startControlPlane } from '../kube-apiserver/start-control-plane.ts';
@@ -61,10 +62,10 @@ const rack = rackWith({
 
 it('hands off to a simulated Cozystack operator with real CRDs, and is done only when the last release is ready', async () => {
   const { waitsFor, result } = up(rack);
-  await waitsFor(/^PackageSource cozystack.cozystack-platform not found/);
+  await waitsFor(/^PackageSource cozystack.cozystack-platform/);
   for (const one of definitions.filter(({ metadata }) => /^(package|helmrelease)/.test(metadata.name))) await make(one);
   await make(cozy('PackageSource', 'cozystack-platform'));
-  await waitsFor(/^Package cozystack.cozystack-platform: not Ready yet/);
+  await waitsFor(/^Package cozystack.cozystack-platform/);
   const [wish] = await client.list('cozystack.io/v1alpha1', 'Package');
   const values = {
     publishing: { host: 'lab.example', apiServerEndpoint: 'https://10.0.0.10:6443' },
@@ -73,19 +74,19 @@ it('hands off to a simulated Cozystack operator with real CRDs, and is done only
   expect(wish?.['spec']).toMatchObject({ variant: 'isp-full', components: { platform: { values } } });
 
   await ready(wish!);
-  await waitsFor(/HelmRelease cozy-system\/cozystack-platform not found/);
+  await waitsFor(/HelmRelease cozy-system\/cozystack-platform/);
   const networking = await make(cozy('Package', 'networking'));
   await ready(await make(release('cozystack-platform', 'cozystack-platform')));
-  await waitsFor(/^1 of 2 ready; Package cozystack.networking/);
+  await waitsFor(/^1\D+2\D+Package cozystack.networking/);
   const [cilium, ovn] = [
     await make(release('cilium', 'networking')),
     await make(release('kubeovn', 'networking', ['cilium'])),
   ];
   await make(release('of-a-tenant'));
   await ready(networking);
-  expect((await readPlatform(rack, client))[1]?.says).toMatch(/^waiting for cozy-system\/cilium: /);
+  expect((await readPlatform(rack, client))[1]?.says).toMatch(mentions('cozy-system/cilium'));
   await ready(cilium);
-  await waitsFor(/^2 of 3 ready; HelmRelease cozy-system\/kubeovn/);
+  await waitsFor(/^2\D+3\D+HelmRelease cozy-system\/kubeovn/);
   await ready(ovn);
   expect((await result).failed).toEqual([]);
   expect(await diffPlatform(rack, client)).toEqual([]);

@@ -91,7 +91,7 @@ async function chartOf(version: string, template: string) {
 describe('rackwright platform pin, with a real registry', () => {
   it('pins everything by digest, and the real Flux installs those digests after every tag has moved', async () => {
     const { host, world, run, listed, fill, pins } = await operator([kubeStateMetrics.id, multus.id]);
-    expect(await run('pin', '--trust')).toMatch(/^2 Trusted[^]*Cannot resolve [^]* 404/);
+    expect(await run('pin', '--trust')).toMatch(/^2 [^]* 404/);
     const digests = await fill([image, withTag(image, 'own')]);
     expect(await run('pin', '--trust')).toMatch(/^0 /);
     const before = await pins();

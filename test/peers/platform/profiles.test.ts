@@ -13,6 +13,7 @@ import type { FluxSource, RackSpec } from '../../../core/rack-spec/rack-spec.ts'
 import { serveArtifact } from '../../../installer/artifact/serve-artifact.ts';
 import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
+import { mentions } from '../../fakes/mentions.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
 import type { HandOffRun } from '../flux-controllers/run-hand-off.ts';
 import { freePorts } from '../free-ports.ts';
@@ -54,7 +55,7 @@ const oci = (host: string) =>
   ({ kind: 'OCIRepository', url: `oci://${host}/fleet`, tag: 'main', path: './lab', insecure: true }) as const;
 const treeOf = (rack: RackSpec, change = (text: string) => text) =>
   Object.fromEntries(renderTree(rack).map(({ path, text }) => [`lab/${path}`, change(text)]));
-const faultsOf = async ({ result }: HandOffRun) => (await result).failed.map(({ fault }) => fault.message);
+const faultsOf = async ({ result }: HandOffRun) => (await result).failed.map(({ fault }) => fault.code);
 
 describe.concurrent('the real Flux source, kustomize and helm controllers, with stub charts', () => {
   it('install `full` offline from the pushed artifact, in dependency order and behind both gates', async () => {
@@ -113,7 +114,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     const moved = rackOf({ profile: 'distro' }, git('distro'));
     await mirror.server.commit('distro', { 'lab/README.md': 'Nothing yet.' });
     const run = await cluster.up(moved);
-    await run.waitsFor(/lacks the platform layer gateway-api/);
+    await run.waitsFor(mentions('gateway-api', 'rackwright platform render'));
     await mirror.server.commit('distro', treeOf(moved));
     await cluster.fetchNow(git('distro'));
     expect(await faultsOf(run)).toEqual([]);
@@ -123,7 +124,7 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
       await client.get('source.toolkit.fluxcd.io/v1', 'OCIRepository', 'flux-system', 'flux-system'),
     ).toBeUndefined();
     await expectOneManager(moved, client);
-    expect(await faultsOf(await cluster.up(served))).toEqual([expect.stringContaining('does not point at oci://')]);
+    expect(await faultsOf(await cluster.up(served))).toEqual(['installer/flux-source-changed']);
   });
 
   it('install `minimal` from Helm repositories, switch to git and a mirror, isolate and recover a failure, roll out a version, and prune removed components', async () => {

@@ -12,6 +12,7 @@ import { runCli } from '../../../bin/run-cli.ts';
 import type { HttpRequest } from '../../../core/ports.ts';
 import { rackText } from '../../catalog/rack-text.ts';
 import { CliWorld } from '../../fakes/cli-world.ts';
+import { mentions } from '../../fakes/mentions.ts';
 import { login, startRegistry } from './start-registry.ts';
 
 const opened = new AsyncDisposableStack();
@@ -95,12 +96,12 @@ describe('rackwright platform push, to a real registry', () => {
   });
 
   it.each([
-    ['that does not exist', {}, /the directory is empty/],
-    ['that contains cluster credentials', { 'lab.talosconfig': 'a' }, /contains cluster credentials/],
+    ['that does not exist', {}, mentions('fleet', 'bin/folder-unfit')],
+    ['that contains cluster credentials', { 'lab.talosconfig': 'a' }, mentions('lab.talosconfig', 'bin/folder-unfit')],
     [
       'in which Flux would not find the platform',
       { 'kustomization.yaml': 'resources:\n- apps\n' },
-      /does not list `- platform`/,
+      mentions('- platform', 'bin/folder-unfit'),
     ],
   ])('rejects a folder %s', async (_, own, message) => {
     const { push, pushed } = operator('unfit', own);

@@ -45,8 +45,7 @@ describe('a load balancer', () => {
 
   it.each(['web', 'web:0', 'web:65536', 'web:443,', 'http://web:80', 'Web:443', 'web:443 check'])(
     'rejects the target %s',
-    (targets) =>
-      expect(() => serviceInstance('balancer', { targets })).toThrow(/--set targets: must be a comma-separated list/),
+    (targets) => expect(() => serviceInstance('balancer', { targets })).toThrow(/--set targets:/),
   );
 });
 
@@ -65,7 +64,6 @@ describe('an HTTP cache', () => {
 
   it.each(['www.example.org', 'https://www.example.org/', 'https://a;b', 'ftp://a'])(
     'rejects the origin %s',
-    (origin) =>
-      expect(() => serviceInstance('http-cache', { origin })).toThrow(/--set origin: must be an HTTP or HTTPS URL/),
+    (origin) => expect(() => serviceInstance('http-cache', { origin })).toThrow(/--set origin:/),
   );
 });

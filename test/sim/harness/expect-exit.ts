@@ -38,3 +38,9 @@ function renderEvent({ at, type, ...more }: StampedEvent): string {
   const text = JSON.stringify(more);
   return `${at} ${type} ${text.length > 300 ? `${text.slice(0, 300)}…` : text}`;
 }
+
+/** Asserts that a run succeeded without starting a step. */
+export function expectNoChanges(run: CommandRun): void {
+  expectExit(run, 0);
+  expect(run.events.filter(({ type }) => type === 'step.started')).toEqual([]);
+}

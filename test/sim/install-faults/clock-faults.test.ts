@@ -18,11 +18,7 @@ describe('rackwright up with clock skew', () => {
         );
         expect(checks).toHaveLength(6);
         expect(checks.filter(([, status]) => status !== 'pass')).toEqual([
-          [
-            'node-2',
-            'fail',
-            expect.stringMatching(/^Its clock is 3(600\.\d|599\.9) s ahead of this computer's, .* etcd/),
-          ],
+          ['node-2', 'fail', expect.stringMatching(/\b3(600\.\d|599\.9) s\b.* etcd/)],
         ]);
         const proposed = run.events.find((event) => event.type === 'plan.proposed')?.plan.machines;
         expect(proposed?.find(({ name }) => name === 'node-2')).toMatchObject({ blockedBy: ['clock'] });
@@ -32,7 +28,7 @@ describe('rackwright up with clock skew', () => {
         expect(faultsOf(wrong)).toMatchObject([
           {
             code: 'installer/machine-unfit',
-            title: expect.stringMatching(/node-2.*clock: Its clock is 3\d{3}\.\d s ahead/s) as string,
+            title: expect.stringMatching(/node-2.*clock: .*\b3\d{3}\.\d s\b/s) as string,
           },
         ]);
         expect(wipesOf(testRack, 'cp-1')).toBe(1);
@@ -46,7 +42,7 @@ describe('rackwright up with clock skew', () => {
       expect(run.events).toContainEqual(
         expect.objectContaining({
           ...{ type: 'check.finished', check: 'clock', machine: 'cp-2', status: 'fail' },
-          says: expect.stringMatching(/^Its clock reports a boot time 7\d{3}\.\d s in the future/) as string,
+          says: expect.stringMatching(/\b7\d{3}\.\d s\b/) as string,
         }),
       );
       expect(allWipes(testRack)).toBe(0);

@@ -2,6 +2,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../fakes/mentions.ts';
 import { expectExit, faultsOf } from '../harness/expect-exit.ts';
 import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
 import {
@@ -36,9 +37,7 @@ describe('rackwright up under faults', () => {
     at({}, async (testRack) => {
       const run = await testRack.up();
       expectExit(run, 0);
-      expect(run.events).toContainEqual(
-        expect.objectContaining({ type: 'machine.held', reason: 'it is not in the rack file' }),
-      );
+      expect(run.events).toContainEqual(expect.objectContaining({ type: 'machine.held', mac: mentioning('d4:5d:64') }));
       expect(testRack.rack.statistics().machines.get('stranger')).toMatchObject({ networkBoots: 0, appliedConfigs: 0 });
       expect(wipesOf(testRack, 'stranger')).toBe(0);
     }));
@@ -61,7 +60,7 @@ describe('rackwright up under faults', () => {
         {
           code: 'installer/install-failed',
           remedy: expect.stringContaining('--retry install/node-2') as string,
-          state: expect.stringContaining('Last log lines:') as string,
+          state: expect.stringMatching(/\n {4}\S/) as string,
         },
       ]);
       const applied = () => testRack.rack.statistics().machines.get('node-2')?.appliedConfigs;
@@ -85,7 +84,7 @@ describe('rackwright up under faults', () => {
 
       const again = await testRack.up(['--yes', '--confirm', 'demo', '--wait', '3', '--retry', 'install/node-2']);
       expectExit(again, 6);
-      expect(faultsOf(again)[0]?.title).toMatch(/node-2 has an existing Talos install on .*rackwright wipe node-2/);
+      expect(faultsOf(again)[0]?.title).toMatch(mentions('node-2', '/dev', 'rackwright wipe node-2'));
       expect(again.events.at(-1)).toMatchObject({
         next: expect.stringMatching(
           /^rackwright up rack.yaml --yes --confirm demo --wait 3 -o json(?!.*--retry)/,
@@ -107,7 +106,7 @@ describe('rackwright up under faults', () => {
       expectExit(second, 3);
       expect(faultsOf(second)[0]).toMatchObject({
         code: 'installer/settings-changed',
-        title: expect.stringContaining('network.vip changed from') as string,
+        title: mentioning('network.vip'),
       });
       expect(testRack.rack.statistics().bootstraps).toBe(0);
     }));
@@ -123,7 +122,7 @@ describe('rackwright up under faults', () => {
       async (testRack) => {
         const run = await testRack.up(['--yes', '--confirm', 'demo', '--wait', '3']);
         expectExit(run, 6);
-        expect(faultsOf(run)[0]?.title).toMatch(/Discover node-2.*same UUID.*; give node-2 a mac/s);
+        expect(faultsOf(run)[0]?.title).toMatch(mentions('node-2', 'UUID', 'node-2'));
         expect(allWipes(testRack)).toBe(0);
       },
     ));
@@ -138,7 +137,7 @@ describe('rackwright up under faults', () => {
         path: expect.stringMatching(/^machines\[\d\]\.disk$/) as string,
       });
       expect(fault?.places[0]?.line).toBeGreaterThan(20);
-      expect(fault?.title).toMatch(/matches 2 disks of node-1/);
+      expect(fault?.title).toMatch(mentions(2, 'node-1'));
       expect(allWipes(testRack)).toBe(0);
     }));
 
@@ -149,7 +148,7 @@ describe('rackwright up under faults', () => {
       expect(faultsOf(run)).toMatchObject([
         {
           code: 'installer/interface-missing',
-          title: expect.stringMatching(/Network interface nosuch0 does not exist.*\blo\b/) as string,
+          title: mentioning('nosuch0', 'lo'),
         },
       ]);
     }));

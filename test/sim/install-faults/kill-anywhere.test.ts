@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { killPoints } from '../harness/sampling.ts';
 import { startTestRack, type TestRack } from '../harness/start-test-rack.ts';
@@ -50,7 +51,7 @@ describe('rackwright up, killed after any journal record', () => {
   it('finishes in one run if it is not killed', async () => {
     const { run, state, records } = await uninterrupted;
     expectExit(run, 0);
-    expect(run.events.at(-1)).toMatchObject({ type: 'run.finished', outcome: 'handed off to Flux' });
+    expect(run.events.at(-1)).toMatchObject({ type: 'run.finished', outcome: mentioning('Flux') });
     expect(records).toBe(recordsOfARun);
     expect(state).toMatchObject({ bootstraps: 1, modes: [0o600, 0o600] });
     expect(state.wipes).toMatchObject({

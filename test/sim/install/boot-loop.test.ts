@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { startTestRack } from '../harness/start-test-rack.ts';
 
@@ -33,7 +34,7 @@ describe('an installed machine in a boot loop', () => {
     const netboots = async () =>
       (await testRack.journal()).filter(({ record }) => record.type === 'machine.netbooted').length;
     const isFrozen = (event: StampedEvent) =>
-      event.type === 'machine.held' && event.reason.includes('not booting from disk');
+      event.type === 'machine.held' && event.reason.includes('rackwright node release');
     try {
       // The firmware network-boots Talos once more, because the install was not confirmed yet.
       expectExit(await testRack.up(), 0);
@@ -56,15 +57,13 @@ describe('an installed machine in a boot loop', () => {
       expectExit(second, 0);
       expect(second.events.find(isFrozen)).toMatchObject({
         mac,
-        reason: expect.stringMatching(
-          /^node-1 is installed but requested a network boot 3 times .* rackwright node release/,
-        ) as string,
+        reason: mentioning('node-1', 3, 'rackwright node release'),
       });
       expect((await testRack.journal()).map(({ record }) => record.type)).toContain('machine.frozen');
 
       const held = await serveUntil(isItsBootRequest);
       expect(held.events.find(isItsBootRequest)).toMatchObject({
-        decision: expect.stringContaining('is installed but') as string,
+        decision: mentioning('rackwright node release'),
       });
 
       const release = await testRack.run(['node', 'release', 'rack.yaml', looping, '--reason', 'boot order fixed'], {

@@ -11,6 +11,7 @@ import { type MachineListReport, machineListReport, machineReport } from '../../
 import { type Lab, startLab } from '../../../simulator/lab.fixture.ts';
 import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
+import { mentions } from '../../fakes/mentions.ts';
 
 /** Runs the inventory commands against three machines in maintenance mode. */
 describe('get machines and describe machine', () => {
@@ -120,7 +121,7 @@ describe('get machines and describe machine', () => {
   it('names an unknown machine and exits with 4', async () => {
     const { exitCode, out, err } = await run('describe', 'machine', 'nobody', '--cached');
     expect([exitCode, out]).toEqual([4, '']);
-    expect(err).toMatch(/No known machine matches nobody/);
+    expect(err).toMatch(mentions('nobody'));
   });
 
   it('reports hosts that answer without identifying themselves, and unreachable hosts', async () => {
@@ -132,10 +133,10 @@ describe('get machines and describe machine', () => {
   });
 
   it.each([
-    [['--scan', 'rack'], 4, /not a valid IPv4 subnet/],
-    [['--scan', '8.8.8.0/30'], 3, /public.*--confirm-scan 8\.8\.8\.0\/30/s],
-    [['--scan', '10.0.0.0/8', '--confirm-scan', '10.0.0.0/8'], 4, /too many/],
-    [['--address', 'rack'], 4, /IPv4 address/],
+    [['--scan', 'rack'], 4, mentions('rack', 'IPv4')],
+    [['--scan', '8.8.8.0/30'], 3, /--confirm-scan 8\.8\.8\.0\/30/s],
+    [['--scan', '10.0.0.0/8', '--confirm-scan', '10.0.0.0/8'], 4, mentions(16_777_216)],
+    [['--address', 'rack'], 4, /IPv4/],
   ])('rejects %j without scanning', async (flags, exitCode, message) => {
     const result = await run('get', 'machines', ...flags);
     expect([result.exitCode, result.out]).toEqual([exitCode, '']);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { mentions } from '../../fakes/mentions.ts';
 import { expectExit, faultsOf } from '../harness/expect-exit.ts';
 import { wipesOf, withTestRack } from '../harness/with-test-rack.ts';
 
@@ -17,7 +18,7 @@ it('finds machines that are already in maintenance mode by --address, for an ins
     const plan = (...flags: string[]) => testRack.run(['plan', 'install', 'rack.yaml', '--wait', '1', ...flags]);
     const unseen = await plan();
     expectExit(unseen, 6, 'core/step-timeout');
-    expect(faultsOf(unseen)[0]?.title).toMatch(/pass its address with --address/);
+    expect(faultsOf(unseen)[0]?.title).toMatch(mentions('--address'));
     expectExit(await plan('--address', cp, '--address', node), 2);
 
     await testRack.changeFile((text) => resizeRackFile(text, first));

@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { StampedEvent } from '../../../core/event.ts';
+import { mentions } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { type CommandRun, startTestRack, type TestRack } from '../harness/start-test-rack.ts';
 
@@ -75,7 +76,7 @@ describe('a plan file', () => {
       cp.powerOn();
       const changed = await apply(testRack, '--yes', '--confirm', 'demo');
       expectExit(changed, 3, 'installer/facts-changed');
-      expect(faultOf(changed)?.title).toMatch(/cp-2: certificate was \S+ and is \S+$/);
+      expect(faultOf(changed)?.title).toMatch(/cp-2.* \S{44}.* \S{44}/);
 
       await testRack.changeFile((text) => text.replace('cni: none', 'cni: flannel'));
       const other = await apply(testRack, '--yes', '--confirm', 'demo');
@@ -91,7 +92,7 @@ describe('a plan file', () => {
       await testRack.changeFile((text) => text.replace('version: v1.13.9', 'version: v1.14.0'));
       const dry = await testRack.up(['--dry-run']);
       expectExit(dry, 3, 'installer/checks-failed');
-      expect(faultOf(dry)?.title).toContain('talos-version: It booted Talos v1.13.9; v1.14.0 will be installed.');
+      expect(faultOf(dry)?.title).toMatch(mentions('talos-version', 'v1.13.9', 'v1.14.0'));
       const final = await testRack.up(['--dry-run', '--override', 'install-disk=because']);
       expectExit(final, 4, 'installer/override-refused');
       const some = await testRack.up(['--dry-run', '--override', 'talos-version@cp-1=a try in the lab']);

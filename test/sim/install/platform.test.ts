@@ -5,7 +5,8 @@ import { parse, stringify } from 'yaml';
 import { startLinstorController } from '../../../simulator/linstor/start-linstor.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import type { RackScenario } from '../../../simulator/scenario.ts';
-import { expectExit } from '../harness/expect-exit.ts';
+import { mentioning, mentions } from '../../fakes/mentions.ts';
+import { expectExit, expectNoChanges } from '../harness/expect-exit.ts';
 import { startTestRack } from '../harness/start-test-rack.ts';
 import { withTestRack } from '../harness/with-test-rack.ts';
 
@@ -58,10 +59,10 @@ describe('rackwright up with a platform and without a repository', () => {
       const done = up.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
       expect(done).toEqual(expect.arrayContaining(['pool/node-1', 'volume/written', 'volume/read']));
       expect(up.events.at(-1)).toMatchObject({
-        outcome: 'handed off to Flux',
+        outcome: mentioning('Flux'),
         next: expect.stringMatching(/^kubectl/) as string,
       });
-      expect((await testRack.up()).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
+      expectNoChanges(await testRack.up());
     });
   });
 
@@ -107,7 +108,7 @@ describe('rackwright up with a platform and without a repository', () => {
       expectExit(diff, 2);
       await testRack.changeFile((text) => `${text}storage: { replicas: 1 }\n`);
       const fewer = await testRack.run(['platform', 'status'], { isPlain: true });
-      expect(fewer.out).toContain('StorageClass replicated was created for a different set of machines');
+      expect(fewer.out).toMatch(mentions('StorageClass replicated', 'rackwright up'));
       expectExit(await testRack.up(), 0);
       expectExit(await testRack.run(['platform', 'status'], { isPlain: true }), 0);
 

@@ -3,6 +3,7 @@ import { parse, stringify } from 'yaml';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { parseTalosconfig, schematicId, type TalosKeys } from '../../../talos/index.ts';
 import { observeTalos } from '../../../talos/testing/observe-talos.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { startTestRack } from '../harness/start-test-rack.ts';
 
@@ -41,7 +42,7 @@ describe('rackwright up with a schematic and patches', () => {
         type: 'run.finished',
         fault: {
           code: 'installer/settings-changed',
-          title: expect.stringContaining('machines.cp-1.patches.all changed from 1 with digest') as string,
+          title: mentioning('machines.cp-1.patches.all'),
         },
       });
 

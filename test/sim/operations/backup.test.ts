@@ -17,14 +17,11 @@ it('takes an etcd backup from a healthy cluster, and from the last member withou
     async (testRack) => {
       const backUp = () => testRack.run(['backup', 'etcd', '--to', 'backups', '--keep', '1'], { isPlain: true });
       const healthy = await backUp();
-      expect([healthy.exitCode, healthy.err]).toEqual([
-        0,
-        expect.stringMatching(/members cp-1, cp-2, cp-3; taken from cp-\d\n$/),
-      ]);
+      expect([healthy.exitCode, healthy.err]).toEqual([0, expect.stringMatching(/cp-1, cp-2, cp-3.* cp-\d\n$/)]);
 
       for (const name of ['cp-1', 'cp-3']) await testRack.rack.machine(name).powerOff();
       const alone = await backUp();
-      expect([alone.exitCode, alone.err]).toEqual([0, expect.stringMatching(/taken from cp-2, .* may be missing/)]);
+      expect([alone.exitCode, alone.err]).toEqual([0, expect.stringMatching(/cp-3.* cp-2.* etcd /)]);
       expect(await readdir(join(testRack.folder, 'backups'))).toHaveLength(2);
       expect(await testRack.run(['backup', 'list', '--from', 'backups'], { isPlain: true })).toMatchObject({
         exitCode: 0,

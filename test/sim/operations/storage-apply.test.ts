@@ -4,8 +4,9 @@ import { connectKube, readStorage } from '../../../cluster/index.ts';
 import { SimDisk } from '../../../simulator/disk/sim-disk.ts';
 import { startLinstor } from '../../../simulator/linstor/start-linstor.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { hangLimit } from '../../runner/hang-limit.ts';
-import { expectExit } from '../harness/expect-exit.ts';
+import { expectExit, expectNoChanges } from '../harness/expect-exit.ts';
 import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 2 };
@@ -52,7 +53,7 @@ it.concurrent('storage apply creates a pool on exactly the data disks, once acro
       );
       expect(started).toHaveLength(2);
       expectExit(await testRack.run(onOne), 0);
-      expect((await testRack.run(onOne)).events.at(-1)).toMatchObject({ outcome: 'No changes', exitCode: 0 });
+      expectNoChanges(await testRack.run(onOne));
       expectExit(await testRack.run([...apply, '--yes']), 3, 'agent/disks-not-free');
 
       const wipe = ['storage', 'wipe', 'rack.yaml', '--yes'];
@@ -60,7 +61,7 @@ it.concurrent('storage apply creates a pool on exactly the data disks, once acro
       expectExit(refused, 3, 'installer/not-approved');
       const [lost, ...others] = refused.events.find((event) => event.type === 'plan.proposed')?.plan.machines ?? [];
       expect([lost?.name, others]).toEqual(['node-2', []]);
-      expect(lost?.pool?.[0]?.signatures).toContain('volume group old with data');
+      expect(lost?.pool?.[0]?.signatures).toContainEqual(mentioning('old', 'data'));
       // After "started", but before the node agent is called.
       expectExit(await testRack.run([...wipe, '--confirm', 'node-2'], { killAfter: 2 }), 'SIGKILL');
       expectExit(await testRack.run([...wipe, '--confirm', 'node-2']), 0);
@@ -69,7 +70,7 @@ it.concurrent('storage apply creates a pool on exactly the data disks, once acro
       expectExit(last, 0);
       const steps = last.events.flatMap((event) => (event.type === 'step.done' ? [event.step] : []));
       expect(steps.slice(-4)).toEqual(['pool/node-2', 'volume/written', 'volume/read', 'volume/removed']);
-      expect((await testRack.run([...apply, '--yes'])).events.at(-1)).toMatchObject({ outcome: 'No changes' });
+      expectNoChanges(await testRack.run([...apply, '--yes']));
 
       const { disks: inside } = testRack.rack.machine('node-2');
       const dying = inside.find(({ hardware }) => hardware.serial === 'S64GNE0T700221');
@@ -157,9 +158,7 @@ it.concurrent('node remove evacuates replicas first and only once, refuses if th
 
       const giveUp = ['storage', 'repair', 'rack.yaml', '--yes', '--give-up', 'node-3/data'];
       expectExit(await testRack.run(giveUp), 3, 'installer/not-approved');
-      expect((await testRack.run(['storage', 'repair', 'rack.yaml'])).events.at(-1)).toMatchObject({
-        outcome: 'No changes',
-      });
+      expectNoChanges(await testRack.run(['storage', 'repair', 'rack.yaml']));
 
       const remove = (name: string) => ['node', 'remove', name, 'rack.yaml', '--yes', '--confirm', name];
       const killed = await testRack.run(remove('node-1'), {

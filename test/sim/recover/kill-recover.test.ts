@@ -4,8 +4,9 @@ import { parseDocument } from 'yaml';
 import { connectKube, dig, isCordoned, isOutOfService } from '../../../cluster/index.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { type InjectedFailure, spareTimeServer } from '../../../simulator/node/injected-failures.ts';
-import { expectExit } from '../harness/expect-exit.ts';
+import { expectExit, expectNoChanges } from '../harness/expect-exit.ts';
 import { followRunbook } from '../harness/follow-runbook.ts';
+import { statusKinds } from '../harness/read-status.ts';
 import type { TestRack } from '../harness/start-test-rack.ts';
 import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
 import { wipesOf } from '../harness/with-test-rack.ts';
@@ -30,7 +31,7 @@ async function list(testRack: TestRack, apiVersion: string, kind: string) {
 }
 
 async function expectHealthy(testRack: TestRack, members = names): Promise<void> {
-  expect((await testRack.run(['recover'])).events.at(-1)).toMatchObject({ outcome: 'nothing to recover' });
+  expectNoChanges(await testRack.run(['recover']));
   expect(etcdMemberNames(testRack)).toEqual(members);
   expect((await list(testRack, 'v1', 'Node')).filter(isCordoned)).toEqual([]);
   expect(testRack.rack.statistics().departures.flatMap(({ othersDown }) => othersDown)).toEqual([]);
@@ -191,7 +192,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', { tim
       expect((await testRack.journal()).map(({ record }) => record)).toContainEqual(
         expect.objectContaining({ type: 'machine.removed', machine: 'cp-2' }),
       );
-      expect((await testRack.run(['status'], { isPlain: true })).out).toContain('An etcd restore is unfinished');
+      expect(await statusKinds(testRack)).toContain('restore-unfinished');
       const goOn = ['recover', '--yes', '--override', 'volumes-compared=its data are saved'];
       const { text } = await testRack.file('rack.yaml');
       const moved = parseDocument(text);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { connectKube } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import type { TestRack } from '../harness/start-test-rack.ts';
 import { withTestRack } from '../harness/with-test-rack.ts';
@@ -54,7 +55,7 @@ describe('while etcd is up and the Kubernetes API is down', () => {
       expectExit(run, 0);
       expect(members(testRack)).toEqual(['cp-1', 'cp-2']);
       expect(run.events.at(-1)).toMatchObject({
-        outcome: expect.stringMatching(/Kubernetes API is unreachable, so Node cp-3 still exists/) as string,
+        outcome: mentioning('Kubernetes API', 'cp-3'),
         next: expect.stringMatching(/^rackwright reset cp-3/) as string,
       });
       await testRack.rack.setKubernetes('up');

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { expectExit, faultsOf } from '../harness/expect-exit.ts';
 import { followRunbook } from '../harness/follow-runbook.ts';
+import { statusKinds } from '../harness/read-status.ts';
 import type { CommandRun } from '../harness/start-test-rack.ts';
 import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed-cluster.ts';
 import { wipesOf } from '../harness/with-test-rack.ts';
@@ -44,7 +45,7 @@ describe('rackwright recover', () => {
 
       testRack.rack.machine('cp-2').powerOn();
       await testRack.clock.sleep(minutes(4));
-      expect((await testRack.run(['status'], { isPlain: true })).out).toContain('is running from its old disk');
+      expect(await statusKinds(testRack)).toContain('removed-returned');
       const reader = { types: ['cp-2'] };
       expect(await followRunbook(testRack, 'removed-machine-returned', reader)).toContain('removed-returned');
       await testRack.clock.sleep(minutes(1));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { startInstalledTestRack } from '../harness/start-installed-test-rack.ts';
 import type { CommandRun, TestRack } from '../harness/start-test-rack.ts';
 
@@ -39,10 +40,7 @@ describe('rackwright reset --dead', () => {
   it.concurrent('removes an unreachable control plane from etcd and Kubernetes, resumes after any kill, and holds it afterwards', () =>
     at(171, async (testRack) => {
       const alive = await dead(testRack, undefined, '--yes', '--confirm', 'cp-2');
-      expect([alive.exitCode, faultsOf(alive)[0]]).toEqual([
-        3,
-        expect.stringMatching(/^installer\/not-silent: cp-2 is not dead: Talos responds/),
-      ]);
+      expect([alive.exitCode, faultsOf(alive)[0]]).toEqual([3, mentioning('installer/not-silent', 'cp-2', 'Talos')]);
       const cp = testRack.rack.machine('cp-2');
       await cp.powerOff();
       await testRack.changeFile((text) => text.replace(/manifest: .*/, 'manifest: gone.yaml'));
@@ -66,7 +64,7 @@ describe('rackwright reset --dead', () => {
     at(172, async (testRack) => {
       for (const name of ['cp-2', 'cp-3']) await testRack.rack.machine(name).powerOff();
       const run = await dead(testRack, undefined, '--yes', '--confirm', 'cp-2');
-      expect([run.exitCode, faultsOf(run)[0]]).toEqual([3, expect.stringMatching(/etcd on cp-1 has no leader/)]);
+      expect([run.exitCode, faultsOf(run)[0]]).toEqual([3, mentioning('etcd', 'cp-1')]);
       const record = (await testRack.journal()).map(({ record: { type } }) => type);
       expect(record).not.toContain('machine.removed');
       expect(

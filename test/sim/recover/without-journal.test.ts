@@ -11,16 +11,16 @@ import { etcdMemberNames, withInstalledCluster } from '../harness/with-installed
 
 const casesOf = ({ events }: CommandRun) =>
   events.flatMap((event) => (event.type === 'trouble.found' ? [event.kind] : []));
-const titlesOf = ({ events }: CommandRun) =>
-  events.flatMap((event) => (event.type === 'plan.proposed' ? event.plan.steps.map(({ title }) => title) : []));
+const planOf = ({ events }: CommandRun) => events.find((event) => event.type === 'plan.proposed')?.plan;
 
 it('upgrades and recovers a cluster with only the rack file and the keys', () =>
   withInstalledCluster(254, { controlPlanes: 3, workers: 1, spares: 0 }, async (testRack) => {
     await keepOnlyKeys(testRack);
     const up = await testRack.run(['up', '--dry-run']);
     expectExit(up, 2);
-    expect(titlesOf(up)).toContain('Verify that etcd is running');
-    expect(titlesOf(up).filter((title) => /^(Install Talos|Bootstrap etcd|Generate)/.test(title))).toEqual([]);
+    expect(planOf(up)?.machines.filter(({ writes }) => writes !== undefined)).toEqual([]);
+    // The step only verifies etcd, so its title names no machine to bootstrap.
+    expect(planOf(up)?.steps.find(({ id }) => id === 'bootstrap-etcd')?.title).toMatch(/^(?!.*cp-1).*etcd/);
 
     // This computer has neither the provisioning interface nor the UKI.
     await rm(join(testRack.folder, 'talos.efi'));

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { seconds } from '../../../core/values/millis.ts';
 import { type RackSize, resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
+import { mentioning } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import type { TestRack } from '../harness/start-test-rack.ts';
 import { withFault, withTestRack } from '../harness/with-test-rack.ts';
@@ -73,9 +74,7 @@ describe('rackwright upgrade', () => {
         const back = await testRack.run(['rollback', 'node-1', 'rack.yaml', '--yes']);
         expectExit(back, 0);
         expect(back.events.at(-1)).toMatchObject({
-          outcome: expect.stringMatching(
-            /runs Talos v1\.13\.8.*default boot entry is Talos-v1\.13\.8\.efi.*still specifies v1\.13\.9/,
-          ) as string,
+          outcome: mentioning('v1.13.8', 'Talos-v1.13.8.efi', 'v1.13.9'),
         });
         expect(boot().next).toBe('Talos-v1.13.8.efi');
         expectExit(await testRack.run(command), 7, 'agent/fell-back');

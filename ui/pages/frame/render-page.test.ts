@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../core/values/millis.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import type { Row } from '../../screen/screen-row.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
 import { lengthOf } from '../../text/fit-text.ts';
@@ -94,7 +95,7 @@ describe('a frame', () => {
     const words = ['power', 'off', ...Array.from({ length: 60 }, (_, at) => `node-${at}`), 'my rack.yaml'];
     const lines = show('machines', sampleFacts, { more: { proposal: { words } } });
     expect(lines).toHaveLength(23);
-    expect(lines.join(' ')).toContain(`rackwright ${words.slice(0, -1).join(' ')} 'my rack.yaml' enter to run`);
+    expect(lines.join(' ')).toContain(`rackwright ${words.slice(0, -1).join(' ')} 'my rack.yaml'`);
   });
 
   it('marks stale data', () => {
@@ -106,7 +107,7 @@ describe('a frame', () => {
       ...{ checks: { value: [], problem }, storage: listed, platform: listed, journal: listed },
     };
     for (const page of ['racks', 'machines', 'machine', 'checks', 'storage', 'platform', 'journal'] as const)
-      expect(show(page, facts)[2], page).toMatch(/^Stale data.*the keys cannot be read/);
+      expect(show(page, facts)[2], page).toMatch(mentions('the keys cannot be read'));
   });
 
   it('keeps the problem count in the title when the outcome is long', () => {
@@ -115,7 +116,7 @@ describe('a frame', () => {
       { type: 'run.finished', outcome: 'all is well '.repeat(20), exitCode: 0 },
     );
     const checks = { value: [{ severity: 'critical', part: 'etcd', kind: 'lost', says: 'No majority.' }] } as const;
-    expect(show('run', { ...sampleFacts, run, checks })[0]).toMatch(/1 problem \(page 4\)$/);
+    expect(show('run', { ...sampleFacts, run, checks })[0]).toMatch(/\b1 \D+4\)$/);
   });
 
   it.each([true, false])('aligns columns with double-width names; UTF-8: %s', (isUtf8) => {
@@ -128,7 +129,7 @@ describe('a frame', () => {
 
   it('shows locked machines with the reason', () => {
     const facts = { ...sampleFacts, machines: { value: [sampleMachine('cp-1', { locked: 'bad fan' })] } };
-    expect(show('machines', facts).join('\n')).toContain('locked: bad fan');
+    expect(show('machines', facts).join('\n')).toMatch(mentions('cp-1', 'bad fan'));
     expect(show('machine', facts).join('\n')).toMatch(/Locked: +bad fan/);
   });
 
@@ -151,7 +152,7 @@ describe('a frame', () => {
       { type: 'step.started', step: 'install/cp-1', title: 'Install Talos', machine: 'cp-1' },
     );
     const lines = show('run', { ...sampleFacts, run, isRackBusy: true });
-    expect(lines[0]).toContain('up: 0 of');
+    expect(lines[0]).toMatch(mentions('up', 0, 1));
     expect(lines.join('\n')).toMatch(/cp-1 +0\/1 +Install Talos/);
   });
 });

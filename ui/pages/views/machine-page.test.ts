@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { millis } from '../../../core/values/millis.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { macOf, viewAfter } from '../../testing/sample-run.ts';
 import { textOf } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
@@ -42,7 +43,7 @@ it('shows a boot from an earlier run', () => {
     { type: 'boot.decided', ...from, machine: 'cp-1', decision: 'iPXE' },
     { type: 'boot.asked', ...from, service: 'dhcp', message: 'discover', architecture: 'amd64', isAnswered: true },
   );
-  expect(show('cp-1', { boots: { value: boots } })).toMatch(/Last boot:\n.*BIOS .*was offered a boot file/);
+  expect(show('cp-1', { boots: { value: boots } })).toMatch(mentions('2026-09-11 10:00:01', 'BIOS', 'amd64', 67));
 });
 
 it('ends with the kernel log, with times and error priorities', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../core/values/millis.ts';
+import { machineStates } from '../../run/machine-state.ts';
 import { viewAfter } from '../../testing/sample-run.ts';
 import { textOf } from '../page.ts';
 import type { RackFacts } from '../rack-facts.ts';
@@ -33,11 +34,13 @@ describe('the racks page', () => {
     const places = { value: [{ name: 'cp-2' }, { name: 'cp-1' }] };
     const machines = { value: [sampleMachine('cp-1')] };
     const racks = { value: [known('rack-7'), known('rack-9')] };
-    expect(show({ places, machines, racks })).toEqual([
-      '· cp-2|not seen|',
-      '✓ cp-1|ready|',
-      '  other rack: rack-9|idle|last active never',
-    ]);
+    expect(show({ places, machines, racks })).toMatchInlineSnapshot(`
+      [
+        "· cp-2|not seen|",
+        "✓ cp-1|ready|",
+        "  other rack: rack-9|idle|last active never",
+      ]
+    `);
   });
 
   it('shows the switch ports that machines report', () => {
@@ -54,7 +57,7 @@ describe('the racks page', () => {
       { type: 'machine.observed', machine: 'cp-1', address: '10.0.0.11', stage: 'running' },
     );
     const places = { value: [{ name: 'cp-1' }] };
-    expect(show({ run, places, machines: { value: [] } })).toEqual(['· cp-1|not seen|']);
+    expect(show({ run, places, machines: { value: [] } })).toEqual([`· cp-1|${machineStates['not seen'].word}|`]);
     expect(show({ run, places, machines: { problem: 'no keys' } })).toEqual(['? cp-1|unknown|no keys']);
     expect(show({ run, places, isRackBusy: true })).toEqual(['● cp-1|running|']);
   });

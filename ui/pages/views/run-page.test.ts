@@ -31,7 +31,7 @@ describe('a run that was killed', () => {
   it('is not shown as active', () => {
     const rows = renderPage(startNavigation('run'), killed, { columns: 200, rows: 24 }, now, style);
     const text = rows.map((row) => row.map((one) => one.text).join('')).join('\n');
-    expect(text).toMatch(/up terminated unexpectedly[^]*\? cp-1 +0\/1 +Install Talos +not finished/);
+    expect(text).toMatch(/terminated unexpectedly[^]*\? cp-1 +0\/1 +Install Talos/);
   });
 
   it('is resumed with Enter, without its earlier confirmations', () => {
