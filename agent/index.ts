@@ -26,6 +26,7 @@ export { checkStatus } from './status/check-status.ts';
 export { checkDrift } from './status/drift/check-drift.ts';
 export type { Difference, MachineDifferences } from './status/drift/difference.ts';
 export { isProblem } from './status/evaluate-status.ts';
+export { collectSupport } from './status/support/collect-support.ts';
 export { type DiskLine, readDiskReport } from './storage/disks/disk-report.ts';
 export { runStorageWipe } from './storage/disks/run-storage-wipe.ts';
 export { nodeAgentClient } from './storage/node-agent/node-agent-client.ts';

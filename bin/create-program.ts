@@ -23,6 +23,7 @@ import { addGetCommand } from './commands/inspect/get-command.ts';
 import { addJournalCommand } from './commands/inspect/journal-command.ts';
 import { addLogsCommand } from './commands/inspect/logs-command.ts';
 import { addStatusCommand } from './commands/inspect/status-command.ts';
+import { addSupportCommand } from './commands/inspect/support-command.ts';
 import { addWatchCommand } from './commands/inspect/watch-command.ts';
 import { addApplyCommand } from './commands/install/apply-command.ts';
 import { addInitCommand } from './commands/install/init-command.ts';
@@ -76,6 +77,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     diff: addDiffCommand,
     watch: addWatchCommand,
     journal: addJournalCommand,
+    support: addSupportCommand,
   },
   'Cluster operations': {
     upgrade: addUpgradeCommand,

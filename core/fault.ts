@@ -112,7 +112,8 @@ const unexpected = defineFault<{ message: string }>('core/unexpected', {
   kind: 'bug',
   title: ({ message }) => `Unexpected error: ${message}`,
   state: () => 'No further steps are started. Progress so far is recorded in the journal.',
-  remedy: () => 'Run the same command again to resume. Please report this error and attach the journal.',
+  remedy: () =>
+    'Run the same command again to resume. Please report this error and attach the archive from rackwright support.',
 });
 
 /** Converts any thrown value to a fault. A value that is not already a fault is treated as a bug. */

@@ -4,7 +4,7 @@ export { assetsOf, emptySchematic, publicFactory } from './assets/asset.ts';
 export { exportBundle, importBundle } from './assets/asset-bundle.ts';
 export { AssetCache, type CachePorts } from './assets/asset-cache.ts';
 export { lockFileName, readLock } from './assets/asset-lock.ts';
-export { tarOf } from './assets/pack-tar.ts';
+export { packTar, tarOf } from './assets/pack-tar.ts';
 export { type AssetConfig, type AssetState, listAssets, pullAssets, verifyAssets } from './assets/pull-assets.ts';
 export { registerSchematic } from './assets/register-schematic.ts';
 export { type CommandLines, type Ukis } from './decision/boot-file.ts';

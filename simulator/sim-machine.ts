@@ -111,6 +111,10 @@ export class SimMachine {
     injectedFailures[failure](this.#node);
   }
 
+  log(line: string): void {
+    this.#node?.say(line);
+  }
+
   delayResponses(delay: ResponseDelay | undefined): void {
     if (this.#node === undefined) throw new Error(`${this.scenario.name} has never booted`);
     this.#node.responseDelay = delay;

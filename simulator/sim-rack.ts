@@ -29,6 +29,8 @@ export interface SimRack {
     /** Freezes the machine: it is powered on but unreachable. */
     hang(): Promise<void>;
     ail(failure: InjectedFailure): void;
+    /** Writes a line to the kernel log of the running Talos. */
+    log(line: string): void;
     /** Slows down its Talos API until it reboots. `undefined` restores its speed. */
     delayResponses(delay: ResponseDelay | undefined): void;
     /** Makes the running Talos notice a change of `disks`. */
@@ -120,6 +122,7 @@ export async function startRack(
         powerOff: () => found.powerOff(),
         hang: () => found.hang(),
         ail: (failure) => found.ail(failure),
+        log: (line) => found.log(line),
         delayResponses: (delay) => found.delayResponses(delay),
         rescanDisks: () => found.rescanDisks(),
       };

@@ -1,3 +1,4 @@
+export { secretsFromConfig } from './adopt/secrets-from-config.ts';
 export { type BootMenuTarget, decideMenuKey, menuKeys } from './boot-menu/decide-menu-key.ts';
 export { parseBootMenu } from './boot-menu/parse-boot-menu.ts';
 export { type ChangeEffect, changeEffectOf } from './change/change-effect.ts';
@@ -45,6 +46,7 @@ export { placeholder } from './config/placeholder.ts';
 export { renderConfigForReview } from './config/render-for-review.ts';
 export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
+export { credentialsIn, logRedactor } from './diff/redact-log.ts';
 export { cloneNode } from './document/clone-node.ts';
 export { readYaml } from './document/read-yaml.ts';
 export { contractOf, findContract, isContractAtLeast, type TalosContract } from './document/talos-contract.ts';
@@ -96,6 +98,7 @@ export {
   readBootEntries,
 } from './reading/read-boot-entries.ts';
 export { readEtcdPartition } from './reading/read-etcd-partition.ts';
+export { readLogLines } from './reading/read-log-lines.ts';
 export { readMacs } from './reading/read-machine.ts';
 export { readTalosNodeHealth, type StaticPod, type TalosNodeHealth } from './reading/read-node-health.ts';
 export { type MachineStage, readStage } from './reading/read-stage.ts';

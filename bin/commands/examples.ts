@@ -83,6 +83,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'get racks': ['get racks', 'get racks -o wide'],
   'describe machine': ['describe machine cp-1', 'describe machine 10.0.0.51 --address 10.0.0.51'],
   logs: ['logs cp-1 --tail 100', 'logs worker-2 lab.yaml -f', 'logs cp-1 --service etcd -f'],
+  support: ['support', 'support lab.yaml --machine cp-1 --out cp-1.tar.gz'],
   schema: ['schema > rack.schema.json'],
   discover: [
     'discover --interface eth1',

@@ -14,6 +14,7 @@ export const talosconfigCommands: ReadonlySet<string> = new Set([
   'get machines',
   'describe machine',
   'logs',
+  'support',
   'diff',
   'storage status',
   'storage disks',

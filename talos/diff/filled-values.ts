@@ -9,3 +9,5 @@ export function markAsFilled(text: string): void {
 }
 
 export const isFilledValue = (text: string): boolean => filled.has(text);
+
+export const filledValues = (): Iterable<string> => filled;

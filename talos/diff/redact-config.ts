@@ -29,7 +29,10 @@ function compile(config: string): (text: string) => string {
   return (text) => whole.reduce((rest, secret) => rest.replaceAll(secret, replacement), redactFragments(text, pieces));
 }
 
-function namedSecrets(config: string): ReadonlySet<string> {
+export function namedSecrets(
+  config: string,
+  accepts: (key: string, value: string) => boolean = () => true,
+): ReadonlySet<string> {
   const secrets = new Set<string>();
   for (const document of parseAllDocuments(config)) {
     visit(document, {
@@ -39,7 +42,8 @@ function namedSecrets(config: string): ReadonlySet<string> {
         if (
           typeof value.value === 'string' &&
           value.value.length > 0 &&
-          (secretKeys.test(String(key.value)) || isFilledValue(value.value))
+          ((secretKeys.test(String(key.value)) && accepts(String(key.value), value.value)) ||
+            isFilledValue(value.value))
         ) {
           secrets.add(value.value);
         }
@@ -66,12 +70,12 @@ function hiddenValues(config: string): string[] {
   });
 }
 
-function fragmentsOf(secret: string): string[] {
+export function fragmentsOf(secret: string): string[] {
   const count = secret.length - fragmentLength + 1;
   return count <= 0 ? [] : Array.from({ length: count }, (_, at) => secret.slice(at, at + fragmentLength));
 }
 
-function redactFragments(text: string, pieces: ReadonlySet<string>): string {
+export function redactFragments(text: string, pieces: ReadonlySet<string>): string {
   let retained = '';
   let from = 0;
   for (let at = 0; at <= text.length - fragmentLength; at += 1) {

@@ -20,6 +20,7 @@ import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { type MachineDifferences, requiredAction } from './difference.ts';
 import { readManifestDrift } from './manifest-drift.ts';
 import { dryRunConfig, readConfig } from './read-config.ts';
+import { secretsForRendering } from './secrets-for-rendering.ts';
 
 /** Timeout for reading one machine's state. */
 const readTimeout: Millis = seconds(10);
@@ -41,8 +42,8 @@ export async function checkDrift(
   ports: Ports,
   onProgress?: OnProgress,
 ): Promise<readonly MachineDifferences[]> {
-  const [bundle, keys] = [await secrets.read(), await secrets.keys()];
-  if (bundle === undefined || keys === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
+  const keys = await secrets.keys();
+  if (keys === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
@@ -55,6 +56,7 @@ export async function checkDrift(
   const find = machineFinder({ spec, rack: () => rack, look: read });
   const memory = rackMemory(journal);
   try {
+    const bundle = await secretsForRendering(spec, secrets, ({ address }, use) => withClient(address, use));
     const compared = await queryEach(
       spec.machines,
       async (entry) => {

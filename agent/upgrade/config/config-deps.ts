@@ -6,6 +6,7 @@ import { settingsStepId } from '../../../rack/memory/machine-history.ts';
 import type { RackMemory } from '../../../rack/memory/rack-memory.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { connectTalos, type TalosClient, type TalosSecrets } from '../../../talos/index.ts';
+import { secretsForRendering } from '../../status/drift/secrets-for-rendering.ts';
 import { type UpgradeDeps, upgradeDeps } from '../talos/upgrade-deps.ts';
 
 /** The clients, secrets and clock that config steps use. The operator's flags are in `ConfigPolicy`. */
@@ -28,9 +29,10 @@ export interface ConfigDeps
 /** Fault `installer/no-keys`. */
 export async function configDeps(rack: OpenRack): Promise<ConfigDeps> {
   const { secrets, ports, memory, journal, pool } = rack;
-  const [bundle, keys] = [await secrets.read(), await secrets.keys()];
-  if (bundle === undefined || keys === undefined) throw noKeys({ path: secrets.path });
+  const keys = await secrets.keys();
+  if (keys === undefined) throw noKeys({ path: secrets.path });
   const { spec, cluster, claim, find, queryEtcd, backup, recordConfig, clock } = upgradeDeps(rack);
+  const bundle = await secretsForRendering(spec, secrets, cluster.talos);
   return {
     spec,
     cluster,

@@ -10,6 +10,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import type { HealthDeps } from '../../disruption/wait-healthy.ts';
 import { backupDeps } from '../../etcd/backup/backup-deps.ts';
 import type { BackupStepOptions } from '../../etcd/backup/backup-step.ts';
+import { secretsForRendering } from '../../status/drift/secrets-for-rendering.ts';
 import { failureRecorder, type RecordFailure } from './steps/record-failure.ts';
 import { hasGoneBack, isUpgradeInProgress } from './steps/upgrade-history.ts';
 import type { UpgradeMachineOptions } from './steps/upgrade-machine.ts';
@@ -48,7 +49,10 @@ export function upgradeDeps(rack: OpenRack): UpgradeDeps {
     clock: ports.clock,
     backup: backupDeps(rack),
     recordFailure: failureRecorder(rack),
-    recordConfig: configRecorder(spec, rack),
+    recordConfig: configRecorder(spec, {
+      memory: rack.memory,
+      secrets: { read: () => secretsForRendering(spec, rack.secrets, rack.cluster.talos) },
+    }),
     tell: (reason) => options.emit({ type: 'plan.doubted', reason }),
     wasStarted: (name) => isUpgradeInProgress(journal, name),
     hasGoneBack: (name, observation) => hasGoneBack(journal, name, observation),

@@ -1,7 +1,7 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { requireRole, rolesFor } from '../../../rack/access/require-role.ts';
 import { accessFilesOf, clusterAccess, ensureMachine } from '../../../rack/index.ts';
-import { LineSplitter } from '../../../talos/index.ts';
+import { readLogLines } from '../../../talos/index.ts';
 import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
@@ -54,14 +54,7 @@ export async function readLog(
   const secrets = secretsAt(place, world);
   await requireRole(secrets, { rack: spec.name, purpose: 'Reading logs', roles: rolesFor.read });
   const { talos } = clusterAccess({ spec, secrets, accessFiles, files: world.files });
-  await talos(ensureMachine(spec, machine), async (client) => {
-    const pieces =
-      service === undefined
-        ? client.dmesg({ follow }, { signal })
-        : client.logs({ service, follow, lastLines: tail }, { signal });
-    const decoder = new TextDecoder();
-    const lines = new LineSplitter(onLine);
-    for await (const piece of pieces) lines.push(decoder.decode(piece, { stream: true }));
-    lines.end();
-  });
+  await talos(ensureMachine(spec, machine), (client) =>
+    readLogLines(client, { service, follow, lastLines: tail, onLine, signal }),
+  );
 }

@@ -43,7 +43,17 @@ export interface TestRack {
   close(): Promise<void>;
 }
 
+/** Another computer for a command. */
+export interface CommandHost {
+  /** The command that starts Node there. */
+  readonly launch: readonly string[];
+  /** The home and working directory. */
+  readonly folder: string;
+  readonly programFolder: string;
+}
+
 interface RunOptions {
+  readonly host?: CommandHost;
   /** Sends SIGKILL after the process has written this many journal records. */
   readonly killAfter?: number;
   /** Simulates a full disk after the process has written this many journal records. */
@@ -60,7 +70,6 @@ interface RunOptions {
 
 /** The output folder of the bundling step. */
 export const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('dist/bin/demo');
-const program = join(programFolder, 'simulated-rackwright.js');
 
 /**
  * Disables the optimizing compilers. Most commands exit before they pay off, and their threads take CPU from the next
@@ -125,8 +134,7 @@ export async function startTestRack(options: {
   readonly launch?: readonly string[];
 }): Promise<TestRack> {
   const { number, speed, change = (same: RackScenario) => same, changeFile = (same: string) => same } = options;
-  const [launcher = process.execPath, ...launching] =
-    options.launch ?? (options.isRealTime ? [] : [process.execPath, ...shortLived]);
+  const launch = options.launch ?? (options.isRealTime ? [] : [process.execPath, ...shortLived]);
   const folder = await mkdtemp(join(tmpdir(), 'rackwright-site-'));
   await writeFile(join(folder, 'talos.efi'), Buffer.alloc(400_000, 'UKI'));
   const ports = { dhcp: 20_000 + number, proxyDhcp: 21_000 + number, tftp: 22_000 + number, http: 23_000 + number };
@@ -170,15 +178,18 @@ export async function startTestRack(options: {
     folder,
     ports,
     up: (flags = ['--yes', '--confirm', 'demo'], more = {}) => testRack.run(['up', 'rack.yaml', ...flags], more),
-    async run(argv, { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain } = {}) {
+    async run(argv, { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain, host } = {}) {
       const kill = killAfter === undefined ? [] : ['--kill-after', String(killAfter)];
       if (countsOnlyNewRecords) kill.push('--news-only');
       if (fullAfter !== undefined) kill.push('--full-after', String(fullAfter));
       const leap = leaps.map(({ after, hours }) => `--leap=${after}:${hours}`);
       const more = isPlain ? [] : ['-o', 'json'];
+      const on = host ?? { launch, folder, programFolder };
+      const [launcher = process.execPath, ...launching] = on.launch;
+      const program = join(on.programFolder, 'simulated-rackwright.js');
       const child = spawn(launcher, [...launching, program, ...kill, ...leap, '--', ...argv, ...more], {
-        cwd: folder,
-        env: { PATH: path, HOME: folder, NODE_COMPILE_CACHE: programFolder },
+        cwd: on.folder,
+        env: { PATH: path, HOME: on.folder, NODE_COMPILE_CACHE: on.programFolder },
         stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       });
       time.join(child);
