@@ -50,6 +50,8 @@ it.skipIf(process.getuid?.() !== 0)(
             await handOver(role, ['talosconfig', '--role', `os:${role}`, '--file']);
 
           expect(problemsOf(await read('status -o json --talosconfig reader'))).toEqual(['kubernetes-silent']);
+          const listed = await read('get machines -o wide --talosconfig reader');
+          expect([listed.exitCode, listed.out]).toEqual([0, expect.stringMatching(/node-1.*running/)]);
           expect(await read('logs node-1 --talosconfig reader')).toMatchObject({ exitCode: 0, err: '' });
           expect(await read('backup etcd --talosconfig etcd:backup')).toMatchObject({ exitCode: 0 });
           for (const line of [
@@ -68,7 +70,7 @@ it.skipIf(process.getuid?.() !== 0)(
           const newer = parse(text.replace('v1.13.8', 'v1.13.9').replace('v1.34.1', 'v1.35.0')) as object;
           const patches = { all: [{ inline: stringify({ machine: { sysctls: { 'vm.swappiness': '10' } } }) }] };
           await host.write('rack.yaml', stringify({ ...newer, patches }));
-          const upgraded = await run('upgrade --yes');
+          const upgraded = await run('upgrade --yes --overwrite-edits unrecorded');
           expectExit(upgraded, 0);
           for (const name of ['cp-1', 'cp-2', 'cp-3', 'node-1'])
             expect(stepsDone(upgraded)).toEqual(expect.arrayContaining([`upgrade/${name}`, `settings/${name}`]));

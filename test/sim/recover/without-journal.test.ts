@@ -67,3 +67,37 @@ it('upgrades and recovers a cluster with only the rack file and the keys', () =>
     expectExit(restored, 0);
     expect(etcdMemberNames(testRack)).toEqual(['cp-1']);
   }));
+
+/** Exit codes with all nodes up, with a dead worker, and without quorum as well. Cases that only wait are left out. */
+const commands: Readonly<Record<string, readonly number[]>> = {
+  status: [0, 2, 2],
+  'get machines': [0, 0, 0],
+  'describe machine cp-1': [0, 0, 0],
+  'logs cp-1': [0, 0, 0],
+  diff: [0, 2, 2],
+  'check upgrade': [0, 3, 3],
+  'backup etcd': [0, 0, 0],
+  'lock cp-1 --reason busy': [0, 0, 0],
+  kubeconfig: [0, 0, 0],
+  'upgrade --dry-run --machine cp-1': [0, 0, 0],
+  'rollback cp-1 --dry-run': [3, 3, 3],
+  'reboot cp-1 --dry-run': [2, 2, 2],
+  'node add --dry-run': [2, 2],
+  'node remove node-1 --dry-run': [2, 2, 3],
+  'secrets rotate kubernetes --dry-run': [2],
+  'recover --dry-run': [0, 2, 2],
+};
+
+it('runs every day-2 command as the first one on a new computer, also with a dead node and without quorum', () =>
+  withInstalledCluster(135, { controlPlanes: 3, workers: 1, spares: 0 }, async (testRack) => {
+    await testRack.changeFile((text) => text.replace('interface: lo', 'interface: absent0'));
+    for (const [at, dead] of [[], ['node-1'], ['cp-2', 'cp-3']].entries()) {
+      for (const name of dead) await testRack.rack.machine(name).powerOff();
+      await testRack.clock.sleep(minutes(1));
+      for (const [line, expected] of Object.entries(commands).filter(([, codes]) => at < codes.length)) {
+        await keepOnlyKeys(testRack);
+        const { exitCode, out, err } = await testRack.run(line.split(' '), { isPlain: true });
+        expect.soft(exitCode, `${line} without ${dead.join()}: ${(out + err).slice(-700)}`).toBe(expected[at]);
+      }
+    }
+  }));
