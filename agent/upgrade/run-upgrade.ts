@@ -1,3 +1,4 @@
+import { supportWarnings } from '../../cluster/index.ts';
 import type { ExitCode } from '../../core/fault.ts';
 import { ensureMachine } from '../../rack/machines/matching/ensure-machine.ts';
 import type { RackPorts } from '../../rack/run/open-rack.ts';
@@ -28,11 +29,11 @@ export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> 
   runOnRack(given, ports, (options) => {
     // `--stage` applies only to Talos, the only part with an installer to pre-pull.
     const parts = options.isStaged ? options.parts.filter((part) => part === 'os') : options.parts;
-    return uncordonOnExit(runPartsInSequence({ ...options, parts }));
+    return uncordonOnExit(runPartsInSequence({ ...options, parts }, ports));
   });
 
 /** Runs the parts in sequence. Each has its own plan and confirmation prompt. */
-const runPartsInSequence = (options: Options): RackJob => ({
+const runPartsInSequence = (options: Options, { clock }: RackPorts): RackJob => ({
   acceptsTalosconfig: true,
   async steps(rack) {
     const { only, pace, rackFile, parts } = options;
@@ -41,6 +42,8 @@ const runPartsInSequence = (options: Options): RackJob => ({
     return (await Promise.all(parts.map((part) => jobs[part](options).steps(rack)))).flat();
   },
   async work(rack) {
+    for (const reason of supportWarnings(options.rackFile.spec, clock.now()))
+      options.emit({ type: 'plan.doubted', reason });
     const outcomes: RunOutcome[] = [];
     // The Talos part reads every machine itself, so the background poll would read them twice.
     if (options.parts.includes('os') && options.only.length === 0)

@@ -5,6 +5,7 @@ import { catalog } from './catalog.ts';
 import type { Component } from './component.ts';
 import { flux } from './flux/flux.ts';
 import { selectComponents } from './select-components.ts';
+import { formatRange } from './support-warnings.ts';
 
 const page = new URL('../../docs/platform.md', import.meta.url);
 
@@ -22,6 +23,8 @@ const rowOf = (one: Component) => {
     name,
     what,
     source?.version ?? '',
+    source === undefined ? '' : one.kubernetes === undefined ? 'not stated' : formatRange(one.kubernetes),
+    one.endOfLife ?? '',
     source === undefined ? '' : ((source.digest ?? source.commit)?.slice(0, 12) ?? 'only by `pin`'),
     license,
     needs.join(', '),
@@ -32,8 +35,19 @@ const rowOf = (one: Component) => {
 
 it('matches the table in docs/platform.md', async () => {
   const rows = [
-    ['component', 'purpose', 'version', 'digest or commit', 'licence', 'needs', 'from profile', 'when removed later'],
-    ['---', '---', '---', '---', '---', '---', '---', '---'],
+    [
+      'component',
+      'purpose',
+      'version',
+      'Kubernetes',
+      'end of life',
+      'digest or commit',
+      'licence',
+      'needs',
+      'from profile',
+      'when removed later',
+    ],
+    ['---', '---', '---', '---', '---', '---', '---', '---', '---', '---'],
     ...[flux, ...catalog].map(rowOf),
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');

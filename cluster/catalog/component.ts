@@ -16,6 +16,12 @@ export interface Component {
   readonly license?: string;
   /** Set if the upstream project is no longer maintained. */
   readonly upstream?: 'archived' | 'dormant' | 'retired';
+  /** The Kubernetes minor versions that upstream supports for this release. Absent if it states none. */
+  readonly kubernetes?: KubernetesRange;
+  /** The last day of upstream support for this release, as `YYYY-MM-DD`, if one is published. */
+  readonly endOfLife?: string;
+  /** What else differs at a version from `platform.versions`, apart from its source and image tags. */
+  readonly atVersion?: (version: string) => Partial<Component>;
   /** Anything else that an operator must know or do. */
   readonly note?: string;
   readonly chart?: Chart;
@@ -52,6 +58,12 @@ export interface Component {
   readonly minutes?: number;
 }
 
+/** Both bounds are inclusive, such as `1.33`. */
+export interface KubernetesRange {
+  readonly min: string;
+  readonly max?: string;
+}
+
 /** A gate is a component that depends on all components that provide it. */
 export type Gate = 'network' | 'storage';
 
@@ -66,7 +78,7 @@ export interface Chart {
   readonly folder?: string;
   /** The commit that the tag pointed to. Flux fetches this. */
   readonly commit?: string;
-  /** The chart's CRDs are unusable, so the manifest installs them. */
+  /** The manifest installs the CRDs, not the chart. */
   readonly skipsDefinitions?: true;
 }
 
@@ -80,7 +92,7 @@ export interface Manifest {
   readonly commit?: string;
   /** Changes that kustomize applies to it. */
   readonly changes?: {
-    readonly images?: readonly { readonly name: string; readonly newTag: string }[];
+    readonly images?: readonly { readonly name: string; readonly newName?: string; readonly newTag: string }[];
     readonly patches?: (facts: PlatformFacts) => readonly ManifestPatch[];
   };
 }

@@ -14,17 +14,6 @@ export const releasedImages: Readonly<Record<string, string>> = {
     '2386795ec2aa7ae559304361979f1dc5708d383ee9020ae63dadc2940dfe58f7',
   'ghcr.io/siderolabs/cluster-api-talos-controller:v0.6.12':
     'ff3f4fc7dada9c3a6ca310921ee68be3d50f6e714b42976d85965cf61180b788',
-  'natsio/nats-box:0.19.2': '8031d190c7ee24081f3f27cc939fb647a1eeb29ebb5c60fef9b5b6c7a846d6a2',
-  'quay.io/capk/capk-manager:v0.1.10': '87c2a80413a0f64f65326d379f4905d3f3f2eaf9dab8a6a67a7f7973ca85aef6',
-  'quay.io/jetstack/cert-manager-acmesolver:v1.20.2':
-    'cfa55e9c3dcfc6a3cba97575748c1549b04a30fd14d88a2fcb9e2dddef415e2f',
-  'quay.io/jetstack/cert-manager-cainjector:v1.20.2':
-    '6f5a644135887b2aa7d5cc145072fa56421560e3586ff1f184358022d490f4e1',
-  'quay.io/jetstack/cert-manager-controller:v1.20.2':
-    'fe0623d7d04a382c888f03343a3a2da716e0d96ad3d5d790c0ebcbcb2a4329a5',
-  'quay.io/jetstack/cert-manager-startupapicheck:v1.20.2':
-    '4e2a69b4a0cc9627905bbeecf720f95d5153ca39cacdab923d2748e73556792b',
-  'quay.io/jetstack/cert-manager-webhook:v1.20.2': 'baf651128b9f05c426cbd5e60e2036bf382c99ca270f49d0757d6f7d2452f4e5',
   'quay.io/kubevirt/cdi-apiserver:v1.64.0': '076dd2f7f5c29fef35903b272af1ce892b01d1cc97ab1fa973fc7497bde2c7e2',
   'quay.io/kubevirt/cdi-cloner:v1.64.0': 'dc14442eca78ed07ce26235887268d23358a1166a33b80dddade613a5cf4e6c2',
   'quay.io/kubevirt/cdi-controller:v1.64.0': '9ef44a9364b0a434fbd9d4cd8508278f80df2c6b39e594536f238fd5a048d5dc',
@@ -52,12 +41,6 @@ export const releasedImages: Readonly<Record<string, string>> = {
   'registry.k8s.io/autoscaling/vpa-recommender:1.5.1':
     'e629c61b75ebec1c2db0a9657de975b116458e4e4b5d847fa402159d993dfd3b',
   'registry.k8s.io/autoscaling/vpa-updater:1.5.1': 'cba2aa4b323968de80a3d77429ee67fb456d8eaf3487475ab75a5d705539f018',
-  'registry.k8s.io/capi-operator/cluster-api-operator:v0.19.0':
-    '632138b5ae37f4453319965715e2e9deaebc3d25b7a2f33227ecc87d1587dd15',
-  'registry.k8s.io/cluster-api/cluster-api-controller:v1.10.1':
-    'a36a3047d23766f261153e0d73537f2866456284d382c0774dd05aa7f4310b75',
-  'registry.k8s.io/cluster-api/kubeadm-bootstrap-controller:v1.10.1':
-    'f7c3bd449c3b902ec127483f66e4d51e9389a5686d397cfa9199dd227e5e54a1',
   'registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.15.0':
     'db384bf43222b066c378e77027a675d4cd9911107adba46c2922b3a55e10d6fb',
   'registry.k8s.io/metrics-server/metrics-server:v0.7.2':

@@ -1,7 +1,7 @@
 import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import { catalog } from './catalog.ts';
-import { acceptsChartVersion, withChartVersion } from './chart-version.ts';
 import type { Component } from './component.ts';
+import { versionOf, withVersion } from './component-version.ts';
 import { profiles } from './profiles.ts';
 
 /** An invalid `platform` setting, with its path in the rack file. */
@@ -52,7 +52,7 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
   }
 
   const components = sortByDependency(
-    catalog.filter(({ id }) => selected.has(id)).map((one) => withChartVersion(one, platform.versions?.[one.id])),
+    catalog.filter(({ id }) => selected.has(id)).map((one) => withVersion(one, platform.versions?.[one.id])),
   );
   const network = components.find(({ provides }) => provides === 'network');
   if (network !== undefined && cni !== 'none') {
@@ -70,12 +70,12 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
 }
 
 function versionProblems({ versions = {} }: PlatformSettings): readonly PlatformProblem[] {
-  const allowed = catalog.filter(acceptsChartVersion).map(({ id }) => id);
+  const allowed = catalog.filter((one) => versionOf(one) !== undefined).map(({ id }) => id);
   return Object.keys(versions)
     .filter((id) => !allowed.includes(id))
     .map((id) => ({
       path: ['platform', 'versions', id],
-      message: `${id} has no chart version that can be set; allowed: ${allowed.join(', ')}`,
+      message: `${id} has no version that can be set; allowed: ${allowed.join(', ')}`,
     }));
 }
 

@@ -86,7 +86,7 @@ describe('renderTree', () => {
       'platform/ferretdb/objects.yaml',
       'platform/charts/ferretdb/templates/objects.yaml',
     ]);
-    expect(pinned[1]?.text).toContain('instances: {{ .Values.replicas }}');
+    expect(pinned[1]?.text).toContain('instances: {{ $.Values.replicas }}');
   });
 
   describe('with a mirror', () => {
@@ -145,7 +145,7 @@ describe('renderTree', () => {
       const hosts = JSON.stringify([...mirrored]).match(/(?<=(https?|oci):\/\/)[\w.-]+/g) ?? [];
       expect(new Set(hosts.filter((host) => !host.endsWith('.svc.cluster.local')))).toEqual(new Set(['mirror.lab']));
       const [core] = mirrored.get('platform/cluster-api-config/objects.yaml') ?? [];
-      expect(dig(core, 'spec', 'fetchConfig', 'oci')).toBe('http://mirror.lab/charts/provider-cluster-api:v1.10.1');
+      expect(dig(core, 'spec', 'fetchConfig', 'oci')).toBe('http://mirror.lab/charts/provider-cluster-api:v1.13.5');
     });
   });
 });

@@ -3,7 +3,7 @@ apiVersion: rackwright.dev/v1alpha1
 kind: Rack
 name: site
 talos: { version: v1.13.9 }
-kubernetes: { version: v1.34.1 }
+kubernetes: { version: v1.35.8 }
 
 network:
   interface: eth1

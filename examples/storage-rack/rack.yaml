@@ -17,7 +17,7 @@ talos:
         officialExtensions: [siderolabs/drbd, siderolabs/zfs]
 
 kubernetes:
-  version: v1.35.2
+  version: v1.35.8
 
 network:
   interface: eth1

@@ -16,7 +16,7 @@ talos:
 kubernetes:
   # Talos 1.13 supports v1.31 to v1.36. The range is one minor lower for each earlier Talos minor, and one higher for
   # 1.14.
-  version: v1.34.1
+  version: v1.35.8
 
 network:
   # This host's interface on the provisioning network. Boot requests on other interfaces are never answered.

@@ -1,4 +1,10 @@
-import { formatLayerStatus, type LayerState, readPlatform } from '../../../cluster/index.ts';
+import {
+  formatLayerStatus,
+  type LayerState,
+  readPlatform,
+  readServiceWarnings,
+  supportWarnings,
+} from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { type Listing, printListing, renderListingParts } from '../../session/printing/print-listing.ts';
@@ -19,12 +25,21 @@ export const platformStatus = (
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
+    for (const warning of await readWarnings(path, world)) world.err.write(`warning: ${warning}\n`);
     let listing: Listing<LayerState> | undefined;
     const poll = async () => (listing = await listPlatform(path, world, flags));
     if (watch) await watchList(world, async () => renderListingParts(await poll(), output, world));
     else await printListing(await poll(), output, world);
     return listing?.items.every(isReady) === true ? 0 : 2;
   });
+
+async function readWarnings(path: string, world: World): Promise<readonly string[]> {
+  const { spec, kube } = await openPlatform(path, world);
+  const now = world.clock.now();
+  // The listing reports an unreachable cluster, and a watch outlasts it.
+  const ofServices = await kube((client) => readServiceWarnings(client, now)).catch(() => []);
+  return [...supportWarnings(spec, now), ...ofServices];
+}
 
 export const isReady = ({ state }: LayerState): boolean => state === 'ready';
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { certManager } from '../../../cluster/catalog/cert-manager/cert-manager.ts';
+import { metallb } from '../../../cluster/catalog/metallb/metallb.ts';
 import { objectstorageController } from '../../../cluster/catalog/objectstorage-controller/objectstorage-controller.ts';
 import { releasedImages } from '../../../cluster/catalog/released-images.ts';
 import type { Artifact } from '../../../cluster/index.ts';
@@ -13,7 +14,7 @@ import { mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
 
 const [aa, cc] = ['a'.repeat(64), 'c'.repeat(64)];
-const index = `entries: { cert-manager: [{ version: v9, digest: bb }, { version: v1.20.2, digest: ${aa} }] }`;
+const index = `entries: { cert-manager: [{ version: v9, digest: bb }, { version: v1.21.1, digest: ${aa} }], metrics-server: [{ version: 3.12.2, digest: ${aa} }] }`;
 
 /** A fixture in which every image, chart and manifest differs from its upstream release. */
 async function worldWith(manifest: string, platform: object = { profile: 'full' }) {
@@ -37,7 +38,7 @@ it('includes Flux in the mirror list, and resolves digests that are not in the c
     expect.arrayContaining([
       `flux image sha256:${cc}`,
       `cert-manager chart sha256:${certManager.chart!.digest!}`,
-      `cert-manager image sha256:${releasedImages[certManager.images[0]!]!}`,
+      `metallb image sha256:${releasedImages[metallb.images[0]!]!}`,
       `rabbitmq-operator manifest sha256:${createHash('sha256').update('file').digest('hex')}`,
       `objectstorage-controller manifest sha1:${objectstorageController.manifest!.commit!}`,
       `service/postgres image sha256:${cc}`,
@@ -49,19 +50,19 @@ it('includes Flux in the mirror list, and resolves digests that are not in the c
 it('pins no chart, manifest or image that differs from its release unless trusted, and skips commit-pinned sources', async () => {
   const world = await worldWith(readFileSync('simulator/flux-install.yaml', 'utf8'), {
     profile: 'none',
-    with: ['kamaji', 'objectstorage-controller', 'gateway-api'],
+    with: ['kamaji', 'objectstorage-controller', 'gateway-api', 'metrics-server'],
     pins: { file: 'pins.yaml' },
   });
   await world.files.writeAtomically('/work/pins.yaml', '', 0o644);
   const pins = () => world.files.readText('/work/pins.yaml');
   expect(await runCli(['platform', 'pin'], world)).toBe(3);
-  expect(world.said.err).toMatch(mentions('cert-manager:v1.20.2', `sha256:${aa}`));
-  for (const differing of ['experimental-install.yaml', 'webhook:v1.20.2']) expect(world.said.err).toContain(differing);
+  expect(world.said.err).toMatch(mentions('cert-manager:v1.21.1', `sha256:${aa}`));
+  for (const differing of ['experimental-install.yaml', 'metrics-server:v0.7.2']) expect(world.said.err).toContain(differing);
   expect(await pins()).toBe('');
 
   expect(await runCli(['platform', 'pin', '--trust'], world)).toBe(0);
-  expect(world.said.out).toMatch(mentions('cert-manager:v1.20.2'));
-  expect(await pins()).toContain(`cert-manager:v1.20.2: sha256:${aa}`);
+  expect(world.said.out).toMatch(mentions('cert-manager:v1.21.1'));
+  expect(await pins()).toContain(`cert-manager:v1.21.1: sha256:${aa}`);
   expect(await pins()).not.toContain('github.com/clastix');
   expect(await runCli(['platform', 'pin'], world)).toBe(0);
 });

@@ -9,11 +9,12 @@ export const certManager: Component = {
   title: 'cert-manager',
   purpose: 'issues certificates for webhooks and Services',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.33', max: '1.36' },
   chart: {
     repository: 'https://charts.jetstack.io',
     name: 'cert-manager',
-    version: 'v1.20.2',
-    digest: 'd2a50bd44a09d838c2576a8f3dfca1524597c7393cf8d82ab3ec8a465b9eeb79',
+    version: 'v1.21.1',
+    digest: 'c27101f3f3e2349fb4a9e704316105bf7b52ad73b8c8257d3498ef7f2f6a4adc',
   },
   namespace: { name: 'cert-manager' },
   values: () => ({
@@ -34,11 +35,11 @@ export const certManager: Component = {
   ready: [{ apiVersion: 'cert-manager.io/v1', kind: selfSigned.kind, condition: 'Ready' }],
   needs: ['network'],
   images: [
-    'quay.io/jetstack/cert-manager-acmesolver:v1.20.2',
-    'quay.io/jetstack/cert-manager-cainjector:v1.20.2',
-    'quay.io/jetstack/cert-manager-controller:v1.20.2',
-    'quay.io/jetstack/cert-manager-startupapicheck:v1.20.2',
-    'quay.io/jetstack/cert-manager-webhook:v1.20.2',
+    'quay.io/jetstack/cert-manager-acmesolver:v1.21.1',
+    'quay.io/jetstack/cert-manager-cainjector:v1.21.1',
+    'quay.io/jetstack/cert-manager-controller:v1.21.1',
+    'quay.io/jetstack/cert-manager-startupapicheck:v1.21.1',
+    'quay.io/jetstack/cert-manager-webhook:v1.21.1',
   ],
   isRetained: true,
 };

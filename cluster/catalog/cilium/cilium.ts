@@ -8,8 +8,8 @@ const kubePrism = { k8sServiceHost: 'localhost', k8sServicePort: 7445 };
 export const ciliumChart: Chart = {
   repository: 'https://helm.cilium.io',
   name: 'cilium',
-  version: '1.19.5',
-  digest: '56b60445a2c650b387ce2edb13cfd8d83219a9da693b0523915dba8be451a29e',
+  version: '1.19.6',
+  digest: '21c43cf53841f9ab0375047d95aa4c64051ea52bbd2c679416e6408f5f1c9179',
 };
 
 export const cilium: Component = {
@@ -17,6 +17,7 @@ export const cilium: Component = {
   title: 'Cilium',
   purpose: 'CNI, kube-proxy replacement and network policies',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.32', max: '1.35' },
   chart: ciliumChart,
   // Talos admits privileged pods in kube-system, and the Cilium tools expect it there.
   namespace: { name: 'kube-system' },
@@ -65,9 +66,9 @@ export const cilium: Component = {
   after: ['gateway-api'],
   provides: 'network',
   images: [
-    'quay.io/cilium/cilium:v1.19.5@sha256:20fbbc14ac20b55a292c0dcda5571bf31cde30a7dbc68c29db3e709390ab0732',
-    'quay.io/cilium/cilium-envoy:v1.36.8-1781157951-a7f42a3390781539911b5b9107881b35ecc4e752@sha256:326f872e19ce8aa45170efbf583b3f301586ba3feead14b864676d4baf3b45ed',
-    'quay.io/cilium/operator-generic:v1.19.5@sha256:be848a365776e07d0c5a895eda7aec928ddc52a5a1fa2f432fd7a286609e1db4',
+    'quay.io/cilium/cilium:v1.19.6@sha256:0df5b2750b64c49843aba1d649e9eaf61467cb0645ad3171db6f6962c095ac92',
+    'quay.io/cilium/cilium-envoy:v1.36.9-1782267392-edeb3f2af56c37c407efa1f63f0b32f595399bbc@sha256:767101fb8a5e38f055778cb43b7aa8eed80450b37f8121effac3d9de9e06dc99',
+    'quay.io/cilium/operator-generic:v1.19.6@sha256:0db4ca4e06969d8904ee036617795d0e9c3228cf7b8d902ba74fc2bb98d2d665',
   ],
   isRetained: true,
 };

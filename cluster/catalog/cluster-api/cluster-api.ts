@@ -4,8 +4,11 @@ import type { PlatformFacts } from '../platform-facts.ts';
 
 const namespace = 'capi-operator-system';
 
-/** The version of Cluster API core and the kubeadm provider. */
-const version = 'v1.10.1';
+/**
+ * The version of Cluster API core and the kubeadm provider. An upgrade may skip at most three minor versions, and
+ * Rackwright 0.1.0 installed 1.10.
+ */
+const version = 'v1.13.5';
 
 const providersOf = ({ has }: PlatformFacts) =>
   [
@@ -13,8 +16,9 @@ const providersOf = ({ has }: PlatformFacts) =>
     { kind: 'Bootstrap', name: 'kubeadm', version },
     { kind: 'Bootstrap', name: 'talos', version: 'v0.6.12' },
     // The tag v0.19.0 has the metadata of v0.18.0, and the operator refuses a version that its metadata does not list.
+    // v0.20.0 no longer serves v1alpha1, in which existing control planes are stored.
     ...(has('kamaji') ? [{ kind: 'ControlPlane', name: 'kamaji', version: 'v0.18.0' }] : []),
-    ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: 'v0.1.10' }] : []),
+    ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: 'v0.10.5' }] : []),
   ].map((one) => ({ ...one, artifact: `provider-${one.name}:${one.version}` }));
 
 function providerObjects(facts: PlatformFacts): KubeObject[] {
@@ -38,12 +42,13 @@ export const clusterApi: Component = {
   title: 'Cluster API',
   purpose: 'manages tenant clusters, with providers for kubeadm, Talos, Kamaji and KubeVirt',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.32', max: '1.36' },
   note: 'Its operator downloads the providers from GitHub or from your mirror.',
   chart: {
     repository: 'https://kubernetes-sigs.github.io/cluster-api-operator',
     name: 'cluster-api-operator',
-    version: '0.19.0',
-    digest: 'fa7f955239d7a4ed2d71844d4af9b3faffd801c8a4686b793eabee61f0a9cd3a',
+    version: '0.28.0',
+    digest: '992d05cdc6a053688ce1edc711596aadff5eea7efa0024f42db90f0322de13ef',
   },
   namespace: { name: namespace },
   config: providerObjects,
@@ -56,12 +61,12 @@ export const clusterApi: Component = {
   needs: ['cert-manager'],
   after: ['kamaji', 'kubevirt'],
   images: [
-    'registry.k8s.io/capi-operator/cluster-api-operator:v0.19.0',
+    'registry.k8s.io/capi-operator/cluster-api-operator:v0.28.0',
     `registry.k8s.io/cluster-api/cluster-api-controller:${version}`,
     `registry.k8s.io/cluster-api/kubeadm-bootstrap-controller:${version}`,
     'ghcr.io/siderolabs/cluster-api-talos-controller:v0.6.12',
     'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.18.0',
-    'quay.io/capk/capk-manager:v0.1.10',
+    'quay.io/capk/capk-manager:v0.10.5',
   ],
   isRetained: true,
 };

@@ -12,6 +12,7 @@ export const flux = {
   title: 'Flux CD',
   purpose: 'installs and reconciles all other components',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.33' },
   note: '`up` applies the file set in `flux.manifest` (Flux 2.8 or newer). It cannot be removed.',
   manifest: {
     url: `https://github.com/fluxcd/flux2/releases/download/${version}/install.yaml`,

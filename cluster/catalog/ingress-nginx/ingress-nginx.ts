@@ -5,7 +5,9 @@ export const ingressNginx: Component = {
   title: 'Ingress NGINX',
   purpose: 'Ingress controller for external HTTP traffic',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.31', max: '1.35' },
   upstream: 'retired',
+  endOfLife: '2026-03-31',
   chart: {
     repository: 'https://kubernetes.github.io/ingress-nginx',
     name: 'ingress-nginx',

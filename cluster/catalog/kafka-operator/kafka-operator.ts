@@ -5,6 +5,7 @@ export const kafkaOperator: Component = {
   title: 'Kafka (Strimzi)',
   purpose: 'operator for Kafka clusters',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.30' },
   chart: {
     repository: 'oci://quay.io/strimzi-helm',
     name: 'strimzi-kafka-operator',

@@ -9,12 +9,13 @@ export const kubeOvn: Component = {
   title: 'Kube-OVN',
   purpose: 'tenant subnets and private networks, chained with Cilium',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.29' },
   note: 'The pod subnet cannot be changed later.',
   chart: {
     repository: 'https://kubeovn.github.io/kube-ovn',
     name: 'kube-ovn',
-    version: 'v1.15.10',
-    digest: '3fd901d7c1ffd9de37a4a74ff7d9d09d7a30c3ba1e389eddeb7ee1b6d0e6b95d',
+    version: 'v1.15.24',
+    digest: '585124ea50b23d3216bd47f9b1df48a6d026e4954f2177609f191c2231b561b1',
   },
   // The chart's default. Talos admits privileged pods there.
   namespace: { name: 'kube-system' },
@@ -54,7 +55,7 @@ export const kubeOvn: Component = {
       },
     },
   },
-  images: ['docker.io/kubeovn/kube-ovn:v1.15.10', 'docker.io/kubeovn/vpc-nat-gateway:v1.15.10'],
+  images: ['docker.io/kubeovn/kube-ovn:v1.15.24', 'docker.io/kubeovn/vpc-nat-gateway:v1.15.24'],
   isRetained: true,
 };
 

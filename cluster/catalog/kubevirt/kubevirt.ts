@@ -8,6 +8,7 @@ export const kubevirt: Component = {
   title: 'KubeVirt',
   purpose: 'virtual machines, with instance types',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.33', max: '1.35' },
   note: 'The machines need VT-x or AMD-V enabled in their firmware.',
   manifest: {
     url: `https://github.com/kubevirt/kubevirt/releases/download/${version}/kubevirt-operator.yaml`,

@@ -6,11 +6,12 @@ export const mariadbOperator: Component = {
   title: 'MariaDB operator',
   purpose: 'operator for MariaDB (MySQL) servers',
   license: 'MIT',
+  kubernetes: { min: '1.26' },
   chart: {
     repository: 'https://helm.mariadb.com/mariadb-operator',
     name: 'mariadb-operator',
-    version: '25.10.2',
-    digest: '2f7cbc523dca8b8ea9a9302795647c110c5d07e2b2293d7c376861d1090d9bd4',
+    version: '25.10.4',
+    digest: 'f239701b58eb3d0b9ae49a32e6c782aed17a6021b257f84229d3dc262b5c9bb4',
   },
   namespace: { name: 'mariadb-system' },
   values: ({ dnsDomain }) => ({
@@ -19,6 +20,6 @@ export const mariadbOperator: Component = {
     webhook: { cert: { certManager: { enabled: true, issuerRef: selfSigned } } },
   }),
   needs: ['cert-manager'],
-  images: ['docker-registry3.mariadb.com/mariadb-operator/mariadb-operator:25.10.2'],
+  images: ['docker-registry3.mariadb.com/mariadb-operator/mariadb-operator:25.10.4'],
   isRetained: true,
 };

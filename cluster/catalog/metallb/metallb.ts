@@ -8,6 +8,7 @@ export const metallb: Component = {
   title: 'MetalLB',
   purpose: 'assigns addresses to LoadBalancer Services',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.19' },
   chart: {
     repository: 'https://metallb.github.io/metallb',
     name: 'metallb',

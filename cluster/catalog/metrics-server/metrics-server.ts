@@ -5,6 +5,7 @@ export const metricsServer: Component = {
   title: 'Metrics server',
   purpose: 'resource metrics for `kubectl top` and autoscalers',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.27' },
   chart: {
     repository: 'https://kubernetes-sigs.github.io/metrics-server',
     name: 'metrics-server',

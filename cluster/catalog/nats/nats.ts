@@ -3,9 +3,14 @@ import type { Chart, Component } from '../component.ts';
 export const natsChart: Chart = {
   repository: 'https://nats-io.github.io/k8s/helm/charts',
   name: 'nats',
-  version: '1.3.16',
-  digest: '65cfd9be5b3867d0a1a1fa2cc8ab4e77e2a231fb96d2f9510e3156805d8c8365',
+  version: '2.12.11',
+  digest: '95618c8609f4b0d98cc227a2b853c95104c94588e280098dab75ec51121a788b',
 };
+
+const tag = '2.12.15-alpine';
+
+/** The sidecar that reloads the config of each server. */
+export const natsReloader = 'natsio/nats-server-config-reloader:0.23.0';
 
 export const nats: Component = {
   id: 'nats',
@@ -15,6 +20,7 @@ export const nats: Component = {
   chart: natsChart,
   namespace: { name: 'nats' },
   values: ({ dnsDomain, voters }) => ({
+    container: { image: { tag } },
     config: {
       // The cluster domain has no effect without useFQDN.
       cluster: {
@@ -27,6 +33,6 @@ export const nats: Component = {
     },
   }),
   needs: ['storage'],
-  images: ['nats:2.11.10-alpine', 'natsio/nats-box:0.19.2', 'natsio/nats-server-config-reloader:0.20.1'],
+  images: [`nats:${tag}`, 'natsio/nats-box:0.19.7', natsReloader],
   isRetained: true,
 };

@@ -1,5 +1,6 @@
 import type { Component } from '../component.ts';
 import { redisImage } from '../redis-operator/redis-image.ts';
+import { redisFailoverLabels } from '../redis-operator/redis-operator.ts';
 
 const namespace = 'oncall';
 /** The operator must create this Secret, because secrets cannot be stored in the repository. */
@@ -59,7 +60,7 @@ export const oncall: Component = {
     {
       apiVersion: 'databases.spotahome.com/v1',
       kind: 'RedisFailover',
-      metadata: { name: 'oncall', namespace },
+      metadata: { name: 'oncall', namespace, labels: redisFailoverLabels },
       spec: {
         sentinel: { replicas: voters, image: redisImage },
         redis: { replicas: replicas(2), image: redisImage },

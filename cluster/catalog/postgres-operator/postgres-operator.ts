@@ -5,6 +5,9 @@ export const postgresOperator: Component = {
   title: 'PostgreSQL (CloudNativePG)',
   purpose: 'operator for PostgreSQL clusters',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.34', max: '1.36' },
+  // Upstream gives only the month.
+  endOfLife: '2026-12-31',
   chart: {
     repository: 'https://cloudnative-pg.github.io/charts',
     name: 'cloudnative-pg',

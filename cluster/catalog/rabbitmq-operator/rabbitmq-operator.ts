@@ -6,12 +6,11 @@ export const rabbitmqOperator: Component = {
   purpose: 'operator for RabbitMQ clusters',
   license: 'MPL-2.0',
   manifest: {
-    url: 'https://github.com/rabbitmq/cluster-operator/releases/download/v2.9.0/cluster-operator.yml',
-    version: '2.9.0',
+    url: 'https://github.com/rabbitmq/cluster-operator/releases/download/v2.22.3/cluster-operator.yml',
+    version: '2.22.3',
   },
   namespace: { name: 'rabbitmq-system' },
-  needs: ['network'],
-  after: ['cert-manager'],
-  images: ['rabbitmqoperator/cluster-operator:2.9.0'],
+  needs: ['cert-manager'],
+  images: ['ghcr.io/rabbitmq/cluster-operator:2.22.3'],
   isRetained: true,
 };

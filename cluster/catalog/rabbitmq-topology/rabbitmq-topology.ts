@@ -6,8 +6,8 @@ export const rabbitmqTopology: Component = {
   purpose: 'manages RabbitMQ users, queues and permissions',
   license: 'MPL-2.0',
   manifest: {
-    url: 'https://github.com/rabbitmq/messaging-topology-operator/releases/download/v1.14.2/messaging-topology-operator-with-certmanager.yaml',
-    version: '1.14.2',
+    url: 'https://github.com/rabbitmq/messaging-topology-operator/releases/download/v1.20.1/messaging-topology-operator-with-certmanager.yaml',
+    version: '1.20.1',
     changes: {
       // The namespace belongs to rabbitmq-operator, whose manifest also contains it.
       patches: () => [
@@ -19,6 +19,6 @@ export const rabbitmqTopology: Component = {
     },
   },
   needs: ['cert-manager', 'rabbitmq-operator'],
-  images: ['rabbitmqoperator/messaging-topology-operator:1.14.2'],
+  images: ['ghcr.io/rabbitmq/messaging-topology-operator:1.20.1'],
   isRetained: true,
 };

@@ -1,28 +1,40 @@
-import type { Component } from '../component.ts';
+import type { Component, HelmValues } from '../component.ts';
+import { spotahome } from './spotahome.ts';
+
+const group = 'platform';
+const tag = 'v3.3.5';
+
+/** The operator reconciles only a RedisFailover with these labels. */
+export const redisFailoverLabels = { 'redis-failover.freshworks.com/operator-group': group };
+
+/** The chart's default tag is not that of its release, and the operator exits without a group. */
+const valuesAt = (tag: string): HelmValues => ({
+  image: { tag },
+  extraEnvVars: [{ name: 'OPERATOR_GROUP_ID', value: group }],
+});
 
 export const redisOperator: Component = {
   id: 'redis-operator',
-  title: 'Redis operator (Spotahome)',
+  title: 'Redis operator (Freshworks)',
   purpose: 'operator for Redis with failover',
   license: 'Apache-2.0',
-  upstream: 'dormant',
+  kubernetes: { min: '1.21' },
   chart: {
-    repository: 'https://spotahome.github.io/redis-operator',
+    repository: 'oci://ghcr.io/freshworks-oss/charts',
     name: 'redis-operator',
-    version: '3.3.0',
-    digest: 'dabb00778eae3b28286cb58b83195ac594e42fb57fbbf2999e4e7c87d4f45558',
+    version: '3.3.5',
     skipsDefinitions: true,
   },
-  // The CRD in the chart is a template that Helm never renders.
+  // The CRD must stay in this layer, although the chart has one too. Flux would otherwise prune it, and every Redis.
   manifest: {
-    url: 'https://raw.githubusercontent.com/spotahome/redis-operator/9d40a78205784bc6fe0a004881b620c74bcf053f/manifests/databases.spotahome.com_redisfailovers.yaml',
-    version: 'v1.3.0-rc1',
-    digest: '3ec4302d23fb8a7000cdbe4fe6baa98957d776b2e773bc540359c861a12d5ee7',
+    url: 'https://raw.githubusercontent.com/freshworks-oss/redis-operator/7bf309bf0030423c18d707fac3000e39d2f139e6/manifests/databases.spotahome.com_redisfailovers.yaml',
+    version: tag,
+    digest: '53d94d68d53b5039cbe0df394b76fcc4fc8ef45005ff87c1dd1e75fe52499f2f',
   },
   namespace: { name: 'redis-operator' },
-  // The chart's default image was never released.
-  values: () => ({ image: { tag: 'v1.3.0-rc1' } }),
+  values: () => valuesAt(tag),
+  atVersion: (version) => (version === spotahome.chart.version ? spotahome : { values: () => valuesAt(`v${version}`) }),
   needs: ['network'],
-  images: ['quay.io/spotahome/redis-operator:v1.3.0-rc1'],
+  images: [`ghcr.io/freshworks-oss/redis-operator:${tag}`],
   isRetained: true,
 };

@@ -6,6 +6,12 @@ const onVolume = (size: string) => ({ type: 'persistentVolumeClaim', size, stora
 
 const resources = memoryBounds('128Mi', '4Gi');
 
+/** The chart's driver cannot restart after a crash, and its sidecar is in a staging registry that deletes old images. */
+const cosiImages = {
+  driver: 'ghcr.io/seaweedfs/seaweedfs-cosi-driver:v0.3.1',
+  sidecar: 'registry.k8s.io/sig-storage/objectstorage-sidecar:v0.2.2',
+};
+
 export const seaweedfs: Component = {
   id: 'seaweedfs',
   title: 'SeaweedFS',
@@ -29,14 +35,15 @@ export const seaweedfs: Component = {
     // No `enableAuth`: with static credentials it would ignore the keys that are created for buckets.
     s3: { enabled: true, replicas: replicas(2), resources, logs: { type: '' } },
     // The chart's default endpoint uses HTTPS on port 443, where nothing listens.
-    cosi: { enabled: has('objectstorage-controller'), endpoint: `http://seaweedfs-s3.seaweedfs.svc.${dnsDomain}:8333` },
+    cosi: {
+      enabled: has('objectstorage-controller'),
+      image: cosiImages.driver,
+      sidecar: { image: cosiImages.sidecar },
+      endpoint: `http://seaweedfs-s3.seaweedfs.svc.${dnsDomain}:8333`,
+    },
   }),
   needs: ['storage'],
   after: ['objectstorage-controller'],
-  images: [
-    'chrislusf/seaweedfs:4.31',
-    'ghcr.io/seaweedfs/seaweedfs-cosi-driver:v0.1.2',
-    'gcr.io/k8s-staging-sig-storage/objectstorage-sidecar:v20250711-controllerv0.2.0-rc1-80-gc2f6e65',
-  ],
+  images: ['chrislusf/seaweedfs:4.31', ...Object.values(cosiImages)],
   isRetained: true,
 };

@@ -6,6 +6,7 @@ export const snapshotController: Component = {
   title: 'Snapshot controller',
   purpose: 'CSI volume snapshots',
   license: 'Apache-2.0',
+  // Later charts no longer serve the stored version of the group snapshot CRDs, so they cannot be installed over this one.
   chart: {
     repository: 'https://piraeus.io/helm-charts',
     name: 'snapshot-controller',

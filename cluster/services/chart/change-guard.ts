@@ -1,5 +1,6 @@
 import type { ServiceChart } from '../service-kind.ts';
 import { mebibytesOf } from '../values/amount.ts';
+import type { ValueRule } from '../values/value-rule.ts';
 import { templateText } from './template-text.ts';
 
 /**
@@ -12,13 +13,9 @@ export function changeGuard(rules: ServiceChart['values']): string | undefined {
     change === undefined ? [] : { key, ...change },
   );
   if (guarded.length === 0) return undefined;
-  const checks = guarded.map(({ key, allows, reason }) => {
-    const isRefused =
-      allows === 'growth'
-        ? `lt ${mebibytesOf(key)} ${mebibytesOf(key, '$installed')}`
-        : `ne (toString .Values.${key}) $installed.${key}`;
-    const message = `printf "${key} cannot change from %v to %v: ${reason}" $installed.${key} .Values.${key}`;
-    return `{{- if and (hasKey $installed "${key}") (${isRefused}) }}{{ fail (${message}) }}{{ end }}`;
+  const checks = guarded.map(({ key, ...change }) => {
+    const message = `printf "${key} cannot change from %v to %v: ${change.reason}" $installed.${key} .Values.${key}`;
+    return `{{- if and (hasKey $installed "${key}") (${isRefused(key, change)}) }}{{ fail (${message}) }}{{ end }}`;
   });
   const record = {
     apiVersion: 'v1',
@@ -35,4 +32,13 @@ export function changeGuard(rules: ServiceChart['values']): string | undefined {
     ...checks,
     templateText([record]),
   ].join('\n');
+}
+
+/** A template condition: whether the rule forbids going from the installed value to the wanted one. */
+function isRefused(key: string, change: NonNullable<ValueRule['change']>): string {
+  if (change.allows === 'growth') return `lt ${mebibytesOf(key)} ${mebibytesOf(key, '$installed')}`;
+  const differs = `ne (toString .Values.${key}) $installed.${key}`;
+  if (change.allows !== 'next') return differs;
+  const steps = change.order.slice(1).map((next, at) => `"${change.order[at]}" "${next}"`);
+  return `and (${differs}) (ne .Values.${key} (get (dict ${steps.join(' ')}) $installed.${key}))`;
 }

@@ -19,7 +19,7 @@ export interface GeneratedChart {
 
 export function generateChart(chart: ServiceChart, facts: PlatformFacts): GeneratedChart {
   const { id: name, purpose: description } = chart;
-  const values = Object.fromEntries(Object.keys(chart.values).map((key) => [key, `{{ .Values.${key} }}`]));
+  const values = Object.fromEntries(Object.keys(chart.values).map((key) => [key, `{{ $.Values.${key} }}`]));
   const objects = chart.objects({
     name: '{{ $.Release.Name }}',
     namespace: '{{ $.Release.Namespace }}',

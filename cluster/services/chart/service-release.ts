@@ -4,6 +4,7 @@ import type { KubeObject } from '../../kube/kube-object.ts';
 import type { ServiceChart, ServiceInstance } from '../service-kind.ts';
 import { typedValue } from '../values/value-schema.ts';
 import { serviceChartRef } from './service-charts.ts';
+import { isInBlock } from './template-text.ts';
 
 /** Helm checks readiness only once, so the Kustomization waits instead. A failure never triggers an uninstall. */
 const action = { disableWait: true, strategy: { name: 'RetryOnFailure', retryInterval: '1m' } };
@@ -33,6 +34,7 @@ export function serviceRelease(chart: ServiceChart, instance: ServiceInstance, s
   // The files of a service are written once, so they must not name objects that vary with the mirror or the values.
   const made = chart
     .objects(instance)
+    .filter((one) => !isInBlock(one))
     .filter(({ apiVersion, metadata }) => !apiVersion.startsWith('source.toolkit.') && !metadata.name.includes('{{'));
   return {
     objects: [release],

@@ -1,4 +1,5 @@
 import { Document, Scalar, type ScalarTag, visit } from 'yaml';
+import type { KubeObject } from '../../kube/kube-object.ts';
 
 /** A template expression that Helm renders as a number, boolean, list or map. */
 export class Unquoted {
@@ -10,6 +11,16 @@ export class Unquoted {
 }
 
 export const unquoted = (text: string): Unquoted => new Unquoted(text);
+
+const blockMark = 'rackwright.dev/template-block';
+
+/**
+ * Wraps an object in a template action such as `if …` or `range …`. Inside a `range` or `with`, values are reached
+ * through `$`. Such an object may not exist, so it is not waited for.
+ */
+export const inBlock = (action: string, object: KubeObject): KubeObject => ({ ...object, [blockMark]: action });
+
+export const isInBlock = (object: KubeObject): boolean => blockMark in object;
 
 const asItIs: ScalarTag = {
   tag: '!unquoted',
@@ -25,7 +36,8 @@ const asItIs: ScalarTag = {
  */
 export const templateText = (objects: readonly object[]): string => objects.map(documentOf).join('---\n');
 
-function documentOf(object: object): string {
+function documentOf(marked: object): string {
+  const { [blockMark]: action, ...object } = marked as { readonly [blockMark]?: string };
   const document = new Document(object, { compat: 'yaml-1.1', aliasDuplicateObjects: false, customTags: [asItIs] });
   visit(document, {
     Scalar(_, node) {
@@ -33,5 +45,6 @@ function documentOf(object: object): string {
       node.type = node.value.includes('\n') ? Scalar.BLOCK_LITERAL : Scalar.QUOTE_SINGLE;
     },
   });
-  return document.toString({ lineWidth: 0 });
+  const text = document.toString({ lineWidth: 0 });
+  return action === undefined ? text : `{{ ${action} }}\n${text}---\n{{ end }}\n`;
 }

@@ -11,9 +11,24 @@ export interface ValueRule {
   /** The only allowed value when the earlier value `of` is 1. */
   readonly withSingle?: { readonly of: string; readonly is: string };
   /** Limits how the value of an installed service may change. */
-  readonly change?: { readonly allows: 'none' | 'growth'; readonly reason: string };
+  readonly change?: { readonly reason: string } & (
+    | { readonly allows: 'none' | 'growth' }
+    | { readonly allows: 'next'; readonly order: readonly string[] }
+  );
+  /** For a version: the choices, oldest first. */
+  readonly releases?: readonly Release[];
   /** The chart's default for instances that were created before this value existed, if it differs from `standard`. */
   readonly legacyDefault?: string;
+}
+
+/** A release series of a service, and the newest version in it. */
+export interface Release {
+  /** The value as typed, such as `v8.2`. YAML would read it as a number without the `v`. */
+  readonly series: string;
+  /** The image tag or version number that the service gets. */
+  readonly tag: string;
+  /** The last day of upstream support, as `YYYY-MM-DD`, if one is published. */
+  readonly endOfLife?: string | undefined;
 }
 
 /** A CPU quantity in cores or millicores. */

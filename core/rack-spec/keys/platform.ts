@@ -24,10 +24,12 @@ export const platformSettings = z.strictObject({
   versions: z
     .record(
       dnsLabel,
-      z.string().regex(/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/, { error: 'must be a chart version such as 1.19.5' }),
+      z.string().regex(/^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/, { error: 'must be a version such as 1.19.5' }),
     )
     .optional()
-    .describe('Helm chart version per component. It overrides the version that this release of Rackwright selects.'),
+    .describe(
+      'Chart or manifest version per component. It overrides the version that this release of Rackwright selects.',
+    ),
   serviceAddresses: z
     .array(addressRange)
     .default([])

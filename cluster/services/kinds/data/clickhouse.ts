@@ -5,14 +5,20 @@ import { defineService, type ServiceInstance } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule } from '../../values/value-rule.ts';
+import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
-const images = { server: 'clickhouse/clickhouse-server:25.3', keeper: 'clickhouse/clickhouse-keeper:25.3' };
+const images = { server: 'clickhouse/clickhouse-server', keeper: 'clickhouse/clickhouse-keeper' };
+const releases = [
+  { series: 'v25.3', tag: '25.3', endOfLife: '2026-03-20' },
+  { series: 'v26.3', tag: '26.3', endOfLife: '2027-03-26' },
+];
 
 export const clickhouse = defineService({
   id: 'clickhouse',
   purpose: 'ClickHouse with one shard and ClickHouse Keeper',
   needs: ['clickhouse-operator', 'storage'],
   values: {
+    version: versionRule(releases, 'v25.3'),
     replicas: replicaCountRule(2),
     keepers: quorumReplicaCountRule,
     size: growOnly(amount('10Gi', '1Gi')),
@@ -36,7 +42,7 @@ export const clickhouse = defineService({
           },
           zookeeper: { nodes: keeperNodes(instance) },
         },
-        ...podsOf(name, 'clickhouse', images.server, values),
+        ...podsOf(name, 'clickhouse', releaseImage(images.server, releases, facts.pins), values),
       },
     };
     return [server, keeperOf(instance)];
@@ -45,7 +51,7 @@ export const clickhouse = defineService({
     { apiVersion: 'clickhouse.altinity.com/v1', kind: 'ClickHouseInstallation' },
     { apiVersion: 'clickhouse-keeper.altinity.com/v1', kind: 'ClickHouseKeeperInstallation' },
   ].map((kind) => ({ ...kind, field: 'status.status', is: 'Completed' })),
-  images: Object.values(images),
+  images: Object.values(images).flatMap((repository) => releaseImages(repository, releases)),
   access: ({ name }) => `at clickhouse-${name}:8123 and 9000, as app with the Secret ${passwordOf(name)}`,
   secret: ({ name }) => passwordOf(name),
 });
@@ -60,7 +66,7 @@ const keeperOf = ({ name, namespace, values, facts }: ServiceInstance<'keepers'>
   spec: {
     namespaceDomainPattern: `%s.svc.${facts.dnsDomain}`,
     configuration: { clusters: [{ name: 'all', layout: { replicasCount: unquoted(values.keepers) } }] },
-    ...podsOf(`${name}-keeper`, 'clickhouse-keeper', images.keeper, {
+    ...podsOf(`${name}-keeper`, 'clickhouse-keeper', releaseImage(images.keeper, releases, facts.pins), {
       cpu: '100m',
       memory: '512Mi',
       size: '1Gi',

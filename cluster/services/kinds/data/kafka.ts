@@ -4,12 +4,19 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
+import { byRelease, versionRule } from '../../values/version-rule.ts';
+
+const releases = [
+  { series: 'v4.2', tag: '4.2.1' },
+  { series: 'v4.3', tag: '4.3.1' },
+];
 
 export const kafka = defineService({
   id: 'kafka',
   purpose: 'Kafka, without authentication',
   needs: ['kafka-operator', 'storage'],
   values: {
+    version: versionRule(releases, 'v4.3'),
     replicas: fixed(quorumReplicaCountRule, 'Strimzi cannot scale a pool of controllers'),
     size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
@@ -28,7 +35,7 @@ export const kafka = defineService({
         metadata: { name, namespace },
         spec: {
           kafka: {
-            version: '4.3.0',
+            version: byRelease(releases, ({ tag }) => tag),
             listeners: [
               { name: 'plain', port: 9092, type: 'internal', tls: false },
               { name: 'tls', port: 9093, type: 'internal', tls: true },

@@ -4,24 +4,30 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
+import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
 /** The operator generates the Secret if it does not exist. */
 const passwordIn = (name: string) => ({ name, key: 'password', generate: true });
 
-const image = 'docker-registry1.mariadb.com/library/mariadb:11.8.2';
+const repository = 'docker-registry1.mariadb.com/library/mariadb';
+const releases = [
+  { series: 'v11.4', tag: '11.4.12', endOfLife: '2029-05-29' },
+  { series: 'v11.8', tag: '11.8.8', endOfLife: '2028-06-04' },
+];
 
 export const mariadb = defineService({
   id: 'mariadb',
   purpose: 'MariaDB (MySQL-compatible) with a database `app`',
   needs: ['mariadb-operator', 'storage'],
   values: {
+    version: versionRule(releases, 'v11.8'),
     replicas: replicaCountRule(2),
     size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
   },
-  objects: ({ name, namespace, values }) => {
+  objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
     return [
       {
@@ -30,7 +36,7 @@ export const mariadb = defineService({
         metadata: { name, namespace },
         spec: {
           replicas,
-          image,
+          image: releaseImage(repository, releases, facts.pins),
           replication: { enabled: hasMultipleReplicas },
           replicasAllowEvenNumber: true,
           rootPasswordSecretKeyRef: passwordIn(`${name}-root`),
@@ -47,7 +53,7 @@ export const mariadb = defineService({
     ];
   },
   ready: [{ apiVersion: 'k8s.mariadb.com/v1alpha1', kind: 'MariaDB', condition: 'Ready' }],
-  images: [image],
+  images: releaseImages(repository, releases),
   access: ({ name, values }) =>
     `at ${name}${values.replicas === '1' ? '' : '-primary'}:3306, as app with the Secret ${name}-app`,
 });

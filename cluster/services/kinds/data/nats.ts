@@ -1,19 +1,28 @@
-import { nats as component, natsChart } from '../../../catalog/nats/nats.ts';
+import { natsChart, natsReloader } from '../../../catalog/nats/nats.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
-import { unquoted } from '../../chart/template-text.ts';
-import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
+import { inBlock, unquoted } from '../../chart/template-text.ts';
+import { claimOf, hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
-import { amount } from '../../values/amount.ts';
-import { fixed } from '../../values/change-rule.ts';
+import { amount, mebibytesOf } from '../../values/amount.ts';
+import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
+import { byRelease, releaseImages, versionRule } from '../../values/version-rule.ts';
+
+const releases = [
+  { series: 'v2.11', tag: '2.11.17-alpine' },
+  { series: 'v2.12', tag: '2.12.15-alpine' },
+  { series: 'v2.14', tag: '2.14.5-alpine' },
+];
+const images = [...releaseImages('nats', releases), natsReloader];
 
 export const nats = defineService({
   id: 'nats',
   purpose: 'NATS with JetStream, without authentication',
   needs: ['storage'],
   values: {
+    version: versionRule(releases, 'v2.11'),
     replicas: fixed(quorumReplicaCountRule, 'existing streams can be lost'),
-    size: fixed(amount('10Gi', '1Gi'), 'the claim template of a StatefulSet is immutable'),
+    size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('100m'),
     memory: amount('512Mi', '128Mi'),
   },
@@ -28,9 +37,11 @@ export const nats = defineService({
           routeURLs: { useFQDN: true, k8sClusterDomain: facts.dnsDomain },
         },
         // Replicated storage, because a stream has one replica by default.
-        jetstream: { enabled: true, fileStore: { pvc: { size: values.size, storageClassName: 'replicated' } } },
+        jetstream: { enabled: true, fileStore: { pvc: { size: firstSize, storageClassName: 'replicated' } } },
+        // Server settings that the chart passes on unchanged. By default the limit would follow the claim template.
+        merge: { jetstream: { max_file_store: `{{ ${mebibytesOf('size')} }}M` } },
       },
-      container: { merge: { resources: podResources(values) } },
+      container: { image: { tag: byRelease(releases, ({ tag }) => tag) }, merge: { resources: podResources(values) } },
       podTemplate: {
         topologySpreadConstraints: { 'kubernetes.io/hostname': { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' } },
       },
@@ -41,11 +52,23 @@ export const nats = defineService({
       id: `${namespace}.${name}`,
       releaseName: `server-${name}`,
       namespace: { name: namespace },
-      images: component.images,
+      images,
     };
-    return chartObjects(release, natsChart, settings, facts);
+    // The StatefulSet uses claims that already have its names. Unlike its claim template, they can grow.
+    const claims = inBlock('range until (int .Values.replicas)', {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: `${name}-js-${name}-{{ . }}`, namespace },
+      spec: claimOf(values.size, 'replicated'),
+    });
+    return [...chartObjects(release, natsChart, settings, facts), claims];
   },
-  images: component.images,
+  images,
   charts: [natsChart],
   access: ({ name }) => `at ${name}:4222`,
 });
+
+/** The size in the claim template of the running StatefulSet, which is immutable. */
+const firstSize =
+  '{{ with lookup "apps/v1" "StatefulSet" $.Release.Namespace $.Release.Name }}' +
+  '{{ (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}{{ else }}{{ $.Values.size }}{{ end }}';

@@ -4,22 +4,27 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
+import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
-/** Changing the major version here would upgrade every running database. Add a value for that instead. */
-const image = 'ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie';
+const repository = 'ghcr.io/cloudnative-pg/postgresql';
+const releases = [
+  { series: 'v17', tag: '17.11-system-trixie', endOfLife: '2029-11-08' },
+  { series: 'v18', tag: '18.6-system-trixie', endOfLife: '2030-11-14' },
+];
 
 export const postgres = defineService({
   id: 'postgres',
   purpose: 'PostgreSQL with a database `app`',
   needs: ['postgres-operator', 'storage'],
   values: {
+    version: versionRule(releases, 'v18'),
     replicas: replicaCountRule(2),
     size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
   },
-  objects: ({ name, namespace, values }) => {
+  objects: ({ name, namespace, values, facts }) => {
     const instances = unquoted(values.replicas);
     return [
       {
@@ -28,7 +33,7 @@ export const postgres = defineService({
         metadata: { name, namespace },
         spec: {
           instances,
-          imageName: image,
+          imageName: releaseImage(repository, releases, facts.pins),
           storage: { size: values.size, storageClass: values.volumes },
           resources: podResources(values),
           affinity: { podAntiAffinityType: 'required' },
@@ -39,6 +44,6 @@ export const postgres = defineService({
     ];
   },
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
-  images: [image],
+  images: releaseImages(repository, releases),
   access: ({ name }) => `at ${name}-rw:5432, with the Secret ${name}-app`,
 });

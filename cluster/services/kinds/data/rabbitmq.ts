@@ -4,27 +4,33 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
+import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
-const image = 'rabbitmq:4.2-management';
+const repository = 'rabbitmq';
+const releases = [
+  { series: 'v4.2', tag: '4.2.9-management', endOfLife: '2026-07-31' },
+  { series: 'v4.3', tag: '4.3.5-management' },
+];
 
 export const rabbitmq = defineService({
   id: 'rabbitmq',
   purpose: 'RabbitMQ with the management UI',
   needs: ['rabbitmq-operator', 'storage'],
   values: {
+    version: versionRule(releases, 'v4.2'),
     replicas: quorumReplicaCountRule,
     size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),
   },
-  objects: ({ name, namespace, values }) => [
+  objects: ({ name, namespace, values, facts }) => [
     {
       apiVersion: 'rabbitmq.com/v1beta1',
       kind: 'RabbitmqCluster',
       metadata: { name, namespace },
       spec: {
         replicas: unquoted(values.replicas),
-        image,
+        image: releaseImage(repository, releases, facts.pins),
         // Replicated storage, because RabbitMQ replicates only the queues that opt in.
         persistence: { storage: values.size, storageClassName: 'replicated' },
         resources: podResources(values),
@@ -33,6 +39,6 @@ export const rabbitmq = defineService({
     },
   ],
   ready: [{ apiVersion: 'rabbitmq.com/v1beta1', kind: 'RabbitmqCluster', condition: 'AllReplicasReady' }],
-  images: [image],
+  images: releaseImages(repository, releases),
   access: ({ name }) => `at ${name}:5672, with the Secret ${name}-default-user`,
 });

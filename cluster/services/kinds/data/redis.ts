@@ -1,16 +1,25 @@
-import { redisImage as image } from '../../../catalog/redis-operator/redis-image.ts';
+import { redisFailoverLabels } from '../../../catalog/redis-operator/redis-operator.ts';
 import { unquoted } from '../../chart/template-text.ts';
 import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
+import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
+
+const repository = 'redis';
+const releases = [
+  { series: 'v6.2', tag: '6.2.24-alpine', endOfLife: '2027-04-01' },
+  { series: 'v7.2', tag: '7.2.16-alpine', endOfLife: '2029-12-01' },
+  { series: 'v8.2', tag: '8.2.9-alpine', endOfLife: '2030-09-01' },
+];
 
 export const redis = defineService({
   id: 'redis',
   purpose: 'Redis with Sentinel failover',
   needs: ['redis-operator', 'storage'],
   values: {
+    version: versionRule(releases, 'v6.2'),
     replicas: replicaCountRule(2),
     sentinels: quorumReplicaCountRule,
     size: growOnly(amount('1Gi', '1Gi')),
@@ -18,13 +27,14 @@ export const redis = defineService({
     cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
   },
-  objects: ({ name, namespace, values }) => {
+  objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
+    const image = releaseImage(repository, releases, facts.pins);
     return [
       {
         apiVersion: 'databases.spotahome.com/v1',
         kind: 'RedisFailover',
-        metadata: { name, namespace },
+        metadata: { name, namespace, labels: redisFailoverLabels },
         spec: {
           sentinel: {
             image,
@@ -53,7 +63,7 @@ export const redis = defineService({
     { apiVersion: 'apps/v1', kind: 'StatefulSet', name: `rfr-${name}`, namespace },
     { apiVersion: 'apps/v1', kind: 'Deployment', name: `rfs-${name}`, namespace },
   ],
-  images: [image],
+  images: releaseImages(repository, releases),
   access: ({ name }) => `through Sentinel at rfs-${name}:26379, with the password in the Secret ${passwordOf(name)}`,
   blocksDrains: ({ values }) => values.replicas === '1' || values.sentinels === '1',
   secret: ({ name }) => passwordOf(name),
