@@ -9,11 +9,15 @@ interface ExposedPods {
   /** Labels of the backend pods. */
   readonly pods: Readonly<Record<string, string>>;
   readonly port: string;
+  /** The last port of a range that starts at `port`. */
+  readonly endPort?: number;
   readonly protocols: readonly Protocol[];
+  /** Only nodes with a backend pod take traffic, so that it is not forwarded with a node's address. */
+  readonly keepsClientAddress?: boolean;
 }
 
-/** Opens one port of some tenant pods to the world, which the tenant policy otherwise denies. */
-export const openToWorld = ({ name, namespace, pods, port, protocols }: ExposedPods): KubeObject => ({
+/** Opens ports of some tenant pods to the world, which the tenant policy otherwise denies. */
+export const openToWorld = ({ name, namespace, pods, port, endPort, protocols }: ExposedPods): KubeObject => ({
   apiVersion: 'cilium.io/v2',
   kind: 'CiliumNetworkPolicy',
   metadata: { name, namespace },
@@ -23,7 +27,7 @@ export const openToWorld = ({ name, namespace, pods, port, protocols }: ExposedP
       {
         // Without tunneling, external traffic appears to come from the node that forwarded it.
         fromEntities: ['world', 'remote-node'],
-        toPorts: [{ ports: protocols.map((protocol) => ({ port, protocol })) }],
+        toPorts: [{ ports: protocols.map((protocol) => ({ port, ...(endPort === undefined ? {} : { endPort }), protocol })) }],
       },
     ],
   },
@@ -37,6 +41,7 @@ export const exposeWithLoadBalancer = (opened: ExposedPods, outsidePort = opened
     metadata: { name: opened.name, namespace: opened.namespace },
     spec: {
       type: 'LoadBalancer',
+      ...(opened.keepsClientAddress ? { externalTrafficPolicy: 'Local' } : {}),
       selector: opened.pods,
       ports: opened.protocols.map((protocol) => ({
         name: protocol.toLowerCase(),

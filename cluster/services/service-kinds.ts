@@ -1,3 +1,4 @@
+import { gateway } from './kinds/network/gateway.ts';
 import type { PlatformFacts } from '../catalog/platform-facts.ts';
 import { bucket } from './kinds/data/bucket.ts';
 import { clickhouse } from './kinds/data/clickhouse.ts';
@@ -33,6 +34,7 @@ export const serviceKinds: readonly ServiceKind[] = [
   vpn,
   httpCache,
   balancer,
+  gateway,
 ];
 
 /** The charts of the kinds whose required components are all in the platform. */

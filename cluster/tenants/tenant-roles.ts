@@ -20,6 +20,8 @@ const serviceGroups = [
   'controlplane.cluster.x-k8s.io',
   'bootstrap.cluster.x-k8s.io',
   'infrastructure.cluster.x-k8s.io',
+  'addons.cluster.x-k8s.io',
+  'gateway.networking.k8s.io',
   'helm.toolkit.fluxcd.io',
 ];
 

@@ -3,7 +3,7 @@ import type { Component } from '../component.ts';
 export const gatewayApi: Component = {
   id: 'gateway-api',
   title: 'Gateway API',
-  purpose: 'CRDs for exposing Services outside the cluster',
+  purpose: 'CRDs for exposing Services outside the cluster, implemented by Cilium',
   license: 'Apache-2.0',
   manifest: {
     url: 'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.5.1/experimental-install.yaml',

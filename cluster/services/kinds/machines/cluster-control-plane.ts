@@ -14,6 +14,9 @@ const infrastructure = { apiVersion: 'infrastructure.cluster.x-k8s.io/v1alpha1',
 
 export const controlPlaneReady = { ...controlPlane, field: 'status.ready', is: true } as const;
 
+/** The labels of a Cluster object. */
+export const clusterLabels = (name: string) => ({ 'cluster.x-k8s.io/cluster-name': name });
+
 /** The labels that Kamaji puts on control plane pods. */
 export const controlPlanePods = (name: string) => ({ 'kamaji.clastix.io/name': name });
 
@@ -35,7 +38,7 @@ export function controlPlaneObjects(options: ControlPlane): readonly KubeObject[
     {
       apiVersion: 'cluster.x-k8s.io/v1beta1',
       kind: 'Cluster',
-      metadata,
+      metadata: { ...metadata, labels: clusterLabels(name) },
       spec: {
         clusterNetwork: { pods: { cidrBlocks: [pods] }, services: { cidrBlocks: [services] } },
         controlPlaneRef: { ...controlPlane, name },

@@ -1,3 +1,4 @@
+import { installKubernetes, workerImage } from './cluster-versions.ts';
 import type { ImageMirror } from '../../../catalog/image-mirrors.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
@@ -18,7 +19,8 @@ interface Workers {
 const infrastructure = 'infrastructure.cluster.x-k8s.io/v1alpha1';
 const bootstrap = 'bootstrap.cluster.x-k8s.io/v1beta1';
 
-export const workerImage = (version: string): string => `quay.io/capk/ubuntu-2404-container-disk:${version}`;
+/** The labels that Cluster API puts on the pods of a cluster's workers. */
+export const workerPods = (name: string) => ({ 'cluster.x-k8s.io/cluster-name': name, 'cluster.x-k8s.io/role': 'worker' });
 
 /** Worker VMs that join a cluster. They are replaced when they fail or their host node is drained. */
 export function workerObjects({
@@ -43,7 +45,7 @@ export function workerObjects({
         template: {
           spec: {
             virtualMachineBootstrapCheck: { checkStrategy: 'none' },
-            virtualMachineTemplate: { metadata: { namespace }, spec: virtualMachine(version, type, disk) },
+            virtualMachineTemplate: { metadata: { namespace }, spec: virtualMachine(type, disk) },
           },
         },
       },
@@ -52,7 +54,7 @@ export function workerObjects({
       apiVersion: bootstrap,
       kind: 'KubeadmConfigTemplate',
       metadata,
-      spec: { template: { spec: { joinConfiguration: { nodeRegistration: {} }, ...files } } },
+      spec: { template: { spec: { joinConfiguration: { nodeRegistration: {} }, preKubeadmCommands: [installKubernetes(version)], ...files } } },
     },
     {
       apiVersion: 'cluster.x-k8s.io/v1beta1',
@@ -91,7 +93,7 @@ export function workerObjects({
  * A VM with a persistent disk. With an ephemeral disk it would have to rejoin after each restart, when its token has
  * expired.
  */
-const virtualMachine = (version: string, type: string, disk: string) => ({
+const virtualMachine = (type: string, disk: string) => ({
   runStrategy: 'Always',
   instancetype: { kind: 'VirtualMachineClusterInstancetype', name: type },
   dataVolumeTemplates: [
@@ -100,7 +102,7 @@ const virtualMachine = (version: string, type: string, disk: string) => ({
       spec: {
         // The host node pulls the image, using its mirrors if it has any.
         source: {
-          registry: { url: `docker://${workerImage(version)}`, pullMethod: 'node' },
+          registry: { url: `docker://${workerImage}`, pullMethod: 'node' },
         },
         storage: { storageClassName: 'replicated', resources: { requests: { storage: disk } } },
       },

@@ -1,28 +1,27 @@
+import { releaseImages } from '../../values/version-rule.ts';
+import { cloudControllerImage, loadBalancerObjects } from './cluster-load-balancers.ts';
+import { clusterReleases, clusterVersionRule, workerRepository } from './cluster-versions.ts';
+import { volumeObjects } from './cluster-volumes.ts';
+import { csiImages } from './csi-images.ts';
 import { cilium, ciliumChart } from '../../../catalog/cilium/cilium.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { openToWorld } from '../../external-access.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed } from '../../values/change-rule.ts';
-import { oneOf, replicaCountRule } from '../../values/value-rule.ts';
+import { replicaCountRule } from '../../values/value-rule.ts';
 import { controlPlaneObjects, controlPlanePods, controlPlaneReady } from './cluster-control-plane.ts';
 import { clusterEtcd, dataStoreFor } from './cluster-etcd.ts';
 import { subnetRule } from './cluster-subnets.ts';
-import { workerImage, workerObjects } from './cluster-workers.ts';
+import { workerObjects } from './cluster-workers.ts';
 import { instanceType } from './instance-type.ts';
-
-/** The versions for which a worker image exists. */
-const versions = ['v1.34.1', 'v1.33.5', 'v1.32.1'];
 
 export const kubernetes = defineService({
   id: 'kubernetes',
   purpose: 'Kubernetes cluster with a hosted control plane and VM workers',
   needs: ['cert-manager', 'etcd-operator', 'kamaji', 'cluster-api', 'kubevirt-cdi', 'metallb', 'storage'],
   values: {
-    version: oneOf(
-      () => 'v1.34.1',
-      () => versions,
-    ),
+    version: clusterVersionRule,
     replicas: replicaCountRule(2),
     workers: {
       allowed: () => 'a number of virtual machines from 1 to 99',
@@ -51,6 +50,8 @@ export const kubernetes = defineService({
       ...controlPlaneObjects({ name, namespace, values, dataStore }),
       ...workerObjects({ name, namespace, version, count: values.workers, type, disk, mirrors: facts.imageMirrors }),
       ...chartObjects(network, ciliumChart, networkValues, facts),
+      ...volumeObjects(name, namespace, facts.pins),
+      ...loadBalancerObjects(name, namespace),
       openToWorld({ name, namespace, pods: controlPlanePods(name), port: '6443', protocols: ['TCP'] }),
     ];
   },
@@ -61,8 +62,10 @@ export const kubernetes = defineService({
     ...cilium.images,
     // Kamaji uses the CoreDNS version of its own kubeadm, and the Konnectivity version of the cluster's minor release.
     'registry.k8s.io/coredns/coredns:v1.13.1',
-    ...versions.flatMap((version) => [
-      workerImage(version),
+    cloudControllerImage,
+    ...Object.values(csiImages),
+    ...releaseImages(workerRepository, clusterReleases),
+    ...clusterReleases.flatMap(({ series: version }) => [
       ...['server', 'agent'].map(
         (part) => `registry.k8s.io/kas-network-proxy/proxy-${part}:v0.${version.split('.')[1]}.0`,
       ),
@@ -82,6 +85,7 @@ const kubeconfigOf = (name: string) => `${name}-kubeconfig`;
 
 const networkValues = {
   ipam: { mode: 'kubernetes' },
+  rollOutCiliumPods: true,
   operator: { replicas: 1 },
   hubble: { enabled: false },
   // Its packets are encapsulated in those of the host pod network and must fit.

@@ -13,19 +13,22 @@ interface Proxy {
   readonly settings: string;
   /** The UID of the image. It owns the files in `volume`. */
   readonly user: number;
+  readonly keepsClientAddress?: boolean;
   readonly volume?: { readonly path: string; readonly source: object };
 }
 
 /** The listen port. An unprivileged process cannot bind below 1024. */
 export const proxyPort = 8080;
 
+export const proxyPods = (name: string) => ({ 'app.kubernetes.io/name': name });
+
 const settingsMark = 'rackwright.dev/settings';
 
 /** Proxy replicas on separate nodes, behind a LoadBalancer Service. */
 export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
-  const { name, namespace, values, image, command, settings, user, volume } = proxy;
+  const { name, namespace, values, image, command, settings, user, volume, keepsClientAddress = false } = proxy;
   const replicas = unquoted(values.replicas);
-  const pods = { 'app.kubernetes.io/name': name };
+  const pods = proxyPods(name);
   const mounts = [
     { name: 'settings', mountPath: '/settings', readOnly: true },
     ...(volume === undefined ? [] : [{ name: 'data', mountPath: volume.path }]),
@@ -71,7 +74,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
         },
       },
     },
-    ...exposeWithLoadBalancer({ name, namespace, pods, port: String(proxyPort), protocols: ['TCP'] }, values.port),
+    ...exposeWithLoadBalancer({ name, namespace, pods, port: String(proxyPort), protocols: ['TCP'], keepsClientAddress }, values.port),
     disruptionBudget(name, namespace, pods),
   ];
 }
