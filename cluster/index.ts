@@ -15,7 +15,7 @@ export { cozystackProblems } from './cozystack/cozystack-problems.ts';
 export { formatLayerStatus, type LayerState } from './delivery/evaluate-platform.ts';
 export type { InstanceFolder } from './delivery/instance-files.ts';
 export { type Layer, layersWithoutVolumes, platformLayers } from './delivery/layers.ts';
-export { refuseNetworkChange } from './delivery/network-change.ts';
+export { refuseNetworkChange, refuseRunningNetworkChange } from './delivery/network-change.ts';
 export { type Artifact, platformArtifacts } from './delivery/platform-artifacts.ts';
 export { readLayer } from './delivery/read-layer.ts';
 export { readObjects, referenceTo } from './delivery/read-objects.ts';
@@ -63,6 +63,7 @@ export { findSatellitePod, type SatellitePod } from './linstor/satellite-pod.ts'
 export type { StorageNode, StoragePool, StorageReading } from './linstor/storage-reading.ts';
 export { markStuckPrimaries } from './linstor/stuck-primaries.ts';
 export { readLocalVolumes } from './openebs/read-local-volumes.ts';
+export { kickOvnMember, type OvnCluster, readOvnClusters } from './ovn/ovn-members.ts';
 export { diffPlatform, type PlatformDifference } from './platform-diff/diff-platform.ts';
 export { chartsFolder, serviceCharts } from './services/chart/service-charts.ts';
 export { listServices, type OfferedService } from './services/list-services.ts';

@@ -41,5 +41,5 @@ it.each(['network', 'ferretdb', 'unknown'])('refuses a version for %s', (id) => 
 });
 
 it('refuses a version range', () => {
-  expect(() => rackWith({ versions: { cilium: '1.x' } })).toThrow(/must be a version/);
+  expect(() => rackWith({ versions: { cilium: '1.x' } })).toThrow(/"versions",\s+"cilium"/);
 });

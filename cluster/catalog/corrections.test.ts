@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { crdProblems } from '../../test/catalog/crd-problems.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { platformLayers } from '../delivery/layers.ts';
 import { renderTree } from '../delivery/render-tree.ts';
@@ -32,6 +33,9 @@ describe('chart workarounds', () => {
     ['cilium', 'restarts its agents when a setting changes', 'rollOutCiliumPods', true],
     ['cilium', 'restarts its operator when a setting changes', 'operator.rollOutPods', true],
     ['cilium', 'restarts Envoy when a setting changes', 'envoy.rollOutPods', true],
+    ['haproxy', 'runs the LTS release', 'image.tag', '3.4.3'],
+    ['redis-operator', 'runs the image of its release', 'image.tag', 'v3.3.5'],
+    ['seaweedfs', 'has a COSI driver that restarts after a crash', 'cosi.image', expect.stringMatching(/:v0\.3\.1$/)],
     ['etcd-operator', 'has enough memory to start', 'manager.resources.limits.memory', '512Mi'],
   ])('%s %s', (id, _, path, value) => {
     expect(made(id, 'HelmRelease')).toHaveProperty(`spec.values.${path}`, value);
@@ -84,6 +88,36 @@ describe('chart workarounds', () => {
   it("OnCall does not run the Redis operator's vulnerable default image", () => {
     const image = 'redis:6.2.24-alpine';
     expect(made('oncall', 'RedisFailover')).toMatchObject({ spec: { redis: { image }, sentinel: { image } } });
+  });
+
+  it("the Redis operator's group is that of OnCall's Redis, and its CRD stays in its layer", () => {
+    const group = made('oncall', 'RedisFailover')?.metadata.labels?.['redis-failover.freshworks.com/operator-group'];
+    expect(made('redis-operator', 'HelmRelease')).toMatchObject({
+      spec: { upgrade: { crds: 'Skip' }, values: { extraEnvVars: [{ name: 'OPERATOR_GROUP_ID', value: group }] } },
+    });
+    const layer = platformLayers(rackWith({ with: ['redis-operator'] })).find(({ id }) => id === 'redis-operator');
+    expect(layer?.manifest?.url).toMatch(/redisfailovers\.yaml$/);
+  });
+
+  it('no image comes from a staging registry, which deletes old images', () => {
+    expect(catalog.flatMap(({ images }) => images).filter((image) => image.includes('staging'))).toEqual([]);
+  });
+
+  it('the RabbitMQ operator waits for cert-manager, which its webhook needs', () => {
+    const layer = platformLayers(rackWith({ profile: 'none', with: ['rabbitmq-operator'] })).find(
+      ({ id }) => id === 'rabbitmq-operator',
+    );
+    expect(layer?.needs).toContain('cert-manager-config');
+  });
+
+  it('with linstorTls, controller and satellites get long-lived certificates from one CA', () => {
+    const objects =
+      platformLayers(rackWith({ linstorTls: true })).find(({ id }) => id === 'linstor-config')?.objects ?? [];
+    const certManager = { kind: 'Issuer', name: objects.find(({ kind }) => kind === 'Issuer')?.metadata.name };
+    const secured = { spec: { internalTLS: { certManager }, patches: [{ target: { kind: 'Certificate' } }] } };
+    expect(objects.filter(({ apiVersion }) => apiVersion === 'piraeus.io/v1')).toMatchObject([secured, secured]);
+    expect(objects.flatMap((one) => crdProblems(one) ?? [])).toEqual([]);
+    expect(made('linstor', 'LinstorCluster')).not.toHaveProperty('spec.internalTLS');
   });
 
   it('a git chart runs the image of its tag and is repackaged for each tag', () => {

@@ -37,6 +37,8 @@ export interface PlatformFacts {
   readonly pools: readonly PoolFacts[];
   /** The desired replica count of a replicated volume, given enough machines. */
   readonly copies: number;
+  /** The LINSTOR controller and satellites use mutual TLS. */
+  readonly hasLinstorTls?: true;
   /** The node agent image. */
   readonly agentImage: string | undefined;
   /** Address ranges for LoadBalancer Services. */
@@ -97,6 +99,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     storageNodes: count(withPool(defaultPool)) || nodes,
     pools: pools.filter((pool) => pool.nodes > 0),
     copies: spec.storage?.replicas ?? 3,
+    ...(platform?.linstorTls ? { hasLinstorTls: true } : {}),
     agentImage: spec.nodeAgent,
     serviceAddresses: platform?.serviceAddresses ?? [],
     mirror: platform?.source,

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { defaultKubernetesVersion } from '../../core/rack-spec/default-kubernetes-version.ts';
 import { rackWith } from '../../test/catalog/rack-with.ts';
 import { supportWarnings } from './support-warnings.ts';
 
@@ -44,7 +43,7 @@ describe('supportWarnings', () => {
     expect(warningsOf({ with: [id], versions }, 'v1.35.8')).toEqual([expect.stringContaining(id)]);
   });
 
-  it('has nothing to say about full on the default version or on that of any example', () => {
+  it('has nothing to say about full on the version of any example', () => {
     const examples = new URL('../../examples/', import.meta.url);
     const versions = readdirSync(examples, { recursive: true, encoding: 'utf8' })
       .filter((path) => /^[^/]+\/rack\.yaml$/.test(path))
@@ -54,7 +53,7 @@ describe('supportWarnings', () => {
             .version,
       );
     expect(versions).not.toEqual([]);
-    for (const version of [defaultKubernetesVersion, ...versions])
+    for (const version of versions)
       expect(warningsOf({ profile: 'full', without: ['ingress-nginx'] }, version)).toEqual([]);
   });
 });

@@ -2,11 +2,10 @@ import { Fault } from '../../core/fault.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { cozystackPackage, isCozystack } from '../cozystack/cozystack-package.ts';
 import { layersWithoutVolumes, platformLayers } from '../delivery/layers.ts';
-import { changesNetwork, networkChangeReason } from '../delivery/network-change.ts';
+import { networkChangeReason, readNetworkChange } from '../delivery/network-change.ts';
 import { kustomizationOf } from '../delivery/render-tree.ts';
-import { fluxNamespace } from '../flux/flux-objects.ts';
 import { fieldManager, type KubeClient } from '../kube/kube-client.ts';
-import { dig, type KubeObject, nameOf } from '../kube/kube-object.ts';
+import { type KubeObject, nameOf } from '../kube/kube-object.ts';
 import { serviceChartSource, serviceCharts } from '../services/chart/service-charts.ts';
 import { diffFields, type FieldDifference } from './diff-fields.ts';
 import { findLeftOver } from './find-left-over.ts';
@@ -43,13 +42,11 @@ export async function diffPlatform(spec: RackSpec, client: Client): Promise<read
 }
 
 async function diffNetwork(spec: RackSpec, client: Client): Promise<PlatformDifference[]> {
-  const releases = await client.list('helm.toolkit.fluxcd.io/v2', 'HelmRelease', fluxNamespace);
-  const cilium = releases.find(({ metadata }) => metadata.name === 'cilium');
+  const cilium = await readNetworkChange(
+    platformLayers(spec).map(({ id }) => id),
+    client,
+  );
   if (cilium === undefined) return [];
-  // The release of Kube-OVN outlives its layer and is created after Cilium's, so Cilium's values show the mode.
-  const isChained = dig(cilium, 'spec', 'values', 'cni', 'chainingTarget') === 'kube-ovn';
-  const wanted = platformLayers(spec).map(({ id }) => id);
-  if (!changesNetwork(isChained ? ['cilium', 'kube-ovn'] : ['cilium'], wanted)) return [];
   return [{ layer: 'kube-ovn', object: nameOf(cilium), change: 'refuse', why: networkChangeReason }];
 }
 

@@ -27,7 +27,9 @@ export const openToWorld = ({ name, namespace, pods, port, endPort, protocols }:
       {
         // Without tunneling, external traffic appears to come from the node that forwarded it.
         fromEntities: ['world', 'remote-node'],
-        toPorts: [{ ports: protocols.map((protocol) => ({ port, ...(endPort === undefined ? {} : { endPort }), protocol })) }],
+        toPorts: [
+          { ports: protocols.map((protocol) => ({ port, ...(endPort === undefined ? {} : { endPort }), protocol })) },
+        ],
       },
     ],
   },

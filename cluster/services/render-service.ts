@@ -74,7 +74,7 @@ export function renderServiceInstance(request: ServiceRequest, spec: RackSpec): 
 const noAddressPool = 'is empty, but this service needs an external address; allowed: a range in network.subnet';
 
 const drainWarning =
-  'Warning: with a single replica, it is unavailable whenever its node is drained. `kubectl drain` waits until you delete its pod.';
+  'Warning: with a single replica, it is unavailable whenever its node is drained. Its PodDisruptionBudget blocks `kubectl drain` until you delete the pod.';
 
 const nameForm = 'at most 20 lower-case letters, digits and dashes, starting with a letter and not ending with a dash';
 

@@ -1,4 +1,3 @@
-import { gateway } from './kinds/network/gateway.ts';
 import type { PlatformFacts } from '../catalog/platform-facts.ts';
 import { bucket } from './kinds/data/bucket.ts';
 import { clickhouse } from './kinds/data/clickhouse.ts';
@@ -13,6 +12,7 @@ import { disk } from './kinds/machines/disk.ts';
 import { kubernetes } from './kinds/machines/kubernetes.ts';
 import { vm } from './kinds/machines/vm.ts';
 import { balancer } from './kinds/network/balancer.ts';
+import { gateway } from './kinds/network/gateway.ts';
 import { httpCache } from './kinds/network/http-cache.ts';
 import { vpn } from './kinds/network/vpn.ts';
 import type { ServiceChart, ServiceKind } from './service-kind.ts';

@@ -6,7 +6,7 @@ import {
   platformLayers,
   servedAt,
 } from '../../cluster/index.ts';
-import type { Plan } from '../../core/plan/step.ts';
+import type { Plan, Step } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { UseKube } from '../../rack/access/cluster-access.ts';
 import type { OciArtifact } from '../artifact/encode-artifact.ts';
@@ -15,6 +15,7 @@ import { checkNodesReady } from '../steps/check-kubernetes.ts';
 import { handOffToFlux } from '../steps/hand-off-to-flux.ts';
 import { installPlatform, platformStepId } from '../steps/install-platform.ts';
 import { handOffToCozystack } from './hand-off-to-cozystack.ts';
+import { sameNetworkGate } from './same-network-gate.ts';
 
 export interface HandOffOptions {
   readonly spec: RackSpec;
@@ -42,6 +43,13 @@ export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, aft
     return (await artifact).manifest.digest;
   };
   const served = servedAt(source) === undefined ? undefined : { digest, run };
+  // With a permanent source, `platform render` and `platform push` refuse the change.
+  const changing = [
+    ...(served === undefined ? [] : ['flux/hand-off']),
+    ...(source === undefined && layerIds.includes('kube-ovn') ? ['cilium', 'kube-ovn'].map(platformStepId) : []),
+  ];
+  const guarded = (step: Step): Step =>
+    changing.includes(step.id) ? { ...step, gates: [...(step.gates ?? []), sameNetworkGate(layerIds, kube)] } : step;
   return [
     ...handOffToFlux({ kube, manifest, objects, served, layerIds, after }),
     ...installPlatform({
@@ -51,5 +59,5 @@ export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, aft
       after: [source === undefined ? 'flux/controllers' : 'flux/hand-off'],
     }),
     ...(layerIds.includes('network') ? [nodesReady(platformStepId('network'))] : []),
-  ];
+  ].map(guarded);
 }

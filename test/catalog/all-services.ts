@@ -25,7 +25,13 @@ export const requiredServiceValues = new Map([
       ['key', 'ssh-ed25519 AAAAC3Nz user@host'],
     ]),
   ],
-  ['gateway', new Map([['host', 'shop.example.org'], ['service', 'web']])],
+  [
+    'gateway',
+    new Map([
+      ['host', 'shop.example.org'],
+      ['service', 'web'],
+    ]),
+  ],
   ['vpn', new Map([['host', 'vpn.example.org']])],
   ['http-cache', new Map([['origin', 'https://www.example.org']])],
   ['balancer', new Map([['targets', '203.0.113.7:443,web:8443']])],

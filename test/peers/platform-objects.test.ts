@@ -7,6 +7,7 @@ import { platformLayers } from '../../cluster/delivery/layers.ts';
 import { connectKube, type KubeClient, type KubeObject } from '../../cluster/index.ts';
 import { isEstablished } from '../../cluster/kube/readiness.ts';
 import { type KubeTransport, openTransport } from '../../cluster/kube/wire/kube-transport.ts';
+import { csiNodeObjects } from '../../cluster/services/kinds/machines/csi-node.ts';
 import { allServiceObjects } from '../catalog/all-services.ts';
 import { rackWith } from '../catalog/rack-with.ts';
 import { createKubeCredentials } from '../fakes/kube-credentials.ts';
@@ -100,6 +101,7 @@ describe('the real kube-apiserver', () => {
         ...kustomizations,
         ...allServiceObjects(rack),
         ...(await renderAllServices(rack)),
+        ...csiNodeObjects,
       ];
       // A dry run does not create the namespaces that other objects need.
       for (const one of objects.filter(({ kind }) => kind === 'Namespace')) await client.apply(one);

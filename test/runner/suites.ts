@@ -156,10 +156,15 @@ export const suites: readonly Suite[] = [
     needs: [
       binary('go', 'Go 1.26 (go.dev/dl), with a module proxy or a warm module cache'),
       pythonModule('jsonschema', 'python3-jsonschema'),
-      binary('micromamba', 'mamba.readthedocs.io: it fetches Kubernetes and SeaweedFS from conda-forge'),
+      binary('micromamba', 'mamba.readthedocs.io: it fetches Kubernetes, nginx and SeaweedFS from conda-forge'),
       binary('git', 'git'),
       binary('docker-registry', 'docker-registry'),
       binary('setpriv', 'util-linux'),
+      binary('haproxy', 'haproxy'),
+      binary('nats-server', 'nats-server'),
+      binary('curl', 'curl'),
+      binary('dnsmasq', 'dnsmasq-base'),
+      binary('openssl', 'openssl'),
     ],
   },
   {

@@ -24,9 +24,12 @@ function setUp(
   others: Readonly<Record<string, object[]>> = {},
 ) {
   const evicted: string[] = [];
+  const deleted: string[] = [];
   const client: Partial<KubeClient> = {
     podsOn: async () => pods,
     list: async (_version, kind) => (others[kind] ?? []) as KubeObject[],
+    get: async (_version, kind) => others[kind]?.[0] as KubeObject | undefined,
+    delete: async (_version, _kind, name) => void deleted.push(name),
     evict: async (name) => {
       if (held.includes(name)) throw full({ pod: name });
       evicted.push(name);
@@ -36,10 +39,53 @@ function setUp(
   const { signal } = new AbortController();
   return {
     evicted,
+    deleted,
     check: () => step.check({ uncertain: false, confirmed: false }, signal),
     apply: () => step.apply!(undefined, signal),
   };
 }
+
+describe('drainNode, with a virtual machine', () => {
+  const pods = [
+    pod('launcher', { ownerReferences: [{ kind: 'VirtualMachineInstance', name: 'vm' }] }),
+    pod('hot-plug', { ownerReferences: [{ kind: 'Pod', name: 'launcher' }] }),
+  ];
+
+  it('waits for the live migration that the eviction started', async () => {
+    const vm = { status: {} };
+    const { apply, check, deleted } = setUp(pods, ['launcher', 'hot-plug'], { VirtualMachineInstance: [vm] });
+    expect((await check()).kind).toBe('todo');
+    vm.status = { evacuationNodeName: 'node-1' };
+    await apply();
+    expect(await check()).toEqual({ kind: 'blocked', reason: expect.stringContaining('default/launcher') as string });
+    expect(deleted).toEqual([]);
+  });
+
+  it('reports the refusal if the VM cannot migrate', async () => {
+    const { apply } = setUp(pods, ['launcher'], { VirtualMachineInstance: [{ status: {} }] });
+    await expect(apply()).rejects.toMatchObject({ code: 'test/budget-full' });
+  });
+});
+
+describe('drainNode, with a PodDisruptionBudget that covers one pod', () => {
+  it.each([
+    ['deletes the only Sentinel', 'RedisFailover', { sentinel: { replicas: 1 }, redis: { replicas: 2 } }, ['only']],
+    ['deletes the only etcd member', 'EtcdCluster', { replicas: 1 }, ['only']],
+    ['keeps the last of three Sentinels', 'RedisFailover', { sentinel: { replicas: 3 }, redis: { replicas: 1 } }, []],
+    ['keeps the last of three etcd members', 'EtcdCluster', { replicas: 3 }, []],
+    ['keeps the pod of any other owner', 'Cluster', { replicas: 1 }, []],
+  ])('%s', async (_what, kind, spec, expected) => {
+    const budget = {
+      metadata: { name: 'budget', namespace: 'default', ownerReferences: [{ kind, name: 'service' }] },
+      spec: { selector: {} },
+      status: { expectedPods: 1, disruptionsAllowed: 0 },
+    };
+    const only = pod('only', { labels: { 'app.kubernetes.io/component': 'sentinel' } });
+    const { apply, deleted } = setUp([only], ['only'], { PodDisruptionBudget: [budget], [kind]: [{ spec }] });
+    const code = await apply().catch((fault: { code: string }) => fault.code);
+    expect([deleted, code]).toEqual([expected, expected.length === 0 ? 'agent/pods-held' : undefined]);
+  });
+});
 
 describe('drainNode', () => {
   it('evicts only the pods of the node that can run elsewhere', async () => {

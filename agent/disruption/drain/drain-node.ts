@@ -3,6 +3,7 @@ import { defineFault, faultFrom } from '../../../core/fault.ts';
 import { blocked, done, type Step, todo } from '../../../core/plan/step.ts';
 import { type Millis, minutes } from '../../../core/values/millis.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
+import { evacuatingPods } from './live-migration.ts';
 import { needsEviction, ownersOf, type Pod, podName, toleratesCordon, volumeClaimsOf } from './pod.ts';
 import {
   blockingBudgets,
@@ -10,6 +11,7 @@ import {
   type PodDisruptionBudget,
   selectsPod,
 } from './pod-disruption-budget.ts';
+import { isOnlyReplica } from './single-replica-service.ts';
 
 const evictionBlocked = defineFault<{ holds: readonly string[] }>('agent/pods-held', {
   kind: 'environment',
@@ -65,7 +67,11 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
           const volumes = await volumesInUse(client, name, signal);
           return volumes.length === 0 ? done : blocked(`waiting for ${volumes.join(', ')} to be detached`);
         }
-        const remaining = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
+        const running = pods.filter(({ metadata }) => metadata['deletionTimestamp'] === undefined);
+        const migrating = await evacuatingPods(running, client, signal);
+        const remaining = running.filter((pod) => !migrating.includes(pod));
+        if (remaining.length === 0 && migrating.length > 0)
+          return blocked(`waiting for the live migration of ${migrating.map(podName).join(', ')}`);
         if (remaining.length === 0) return blocked(`waiting for ${pods.map(podName).join(', ')} to terminate`);
         if (refusedState !== undefined) {
           const budgets = await budgetsOf(client, signal);
@@ -88,20 +94,42 @@ export function drainNode(name: string, kube: UseKube, after: readonly string[])
             .evict(metadata.name, metadata.namespace ?? 'default', signal)
             .catch((why: unknown) => refused.push({ pod, why }));
         }
-        const [first] = refused;
-        if (first === undefined) return;
+        if (refused.length === 0) return;
         const budgets = await budgetsOf(client, signal);
-        for (const { pod } of refused) {
-          const several = budgets.filter((budget) => selectsPod(budget, pod)).map(podName);
-          if (several.length > 1) throw tooManyBudgets({ pod: podName(pod), budgets: several });
-        }
-        const pods = refused.map(({ pod }) => pod);
+        const pods = await resolveRefusals(
+          refused.map(({ pod }) => pod),
+          budgets,
+          client,
+          signal,
+        );
+        const first = refused.find(({ pod }) => pods.includes(pod));
+        if (first === undefined) return;
         if (pods.every((pod) => blockingBudgets(budgets, pod).length > 0))
           refusedState = evictionStateKey(pods, budgets);
         const holds = describeBlockedEvictions(pods, budgets);
         throw holds.length === 0 ? faultFrom(first.why) : evictionBlocked({ holds }, { cause: first.why });
       }),
   };
+}
+
+/** Deletes the refused pods that could never be evicted, and returns those that neither migrate nor were deleted. */
+async function resolveRefusals(
+  refused: readonly Pod[],
+  budgets: readonly PodDisruptionBudget[],
+  client: KubeClient,
+  signal: AbortSignal,
+): Promise<readonly Pod[]> {
+  const migrating = await evacuatingPods(refused, client, signal);
+  const held: Pod[] = [];
+  for (const pod of refused.filter((one) => !migrating.includes(one))) {
+    const selecting = budgets.filter((budget) => selectsPod(budget, pod));
+    if (selecting.length > 1) throw tooManyBudgets({ pod: podName(pod), budgets: selecting.map(podName) });
+    const [budget] = blockingBudgets(selecting, pod);
+    if (budget !== undefined && (await isOnlyReplica(pod, budget, client, signal)))
+      await client.delete('v1', 'Pod', pod.metadata.name, pod.metadata.namespace, signal);
+    else held.push(pod);
+  }
+  return held;
 }
 
 /** Whether the pod is new, and tolerates the cordon or replaces an evicted pod (which is then pinned by `nodeName`). */

@@ -1,6 +1,7 @@
 import { dig, digText, type KubeObject } from '../../../cluster/index.ts';
 import { needsEviction, ownersOf, type Pod, podName, toleratesCordon } from './pod.ts';
 import { blockingBudgets, type PodDisruptionBudget } from './pod-disruption-budget.ts';
+import { coversSingleServicePod } from './single-replica-service.ts';
 
 export interface Workloads {
   readonly pods: readonly Pod[];
@@ -25,7 +26,11 @@ export function evictionWarnings({ pods, budgets, volumes }: Workloads, nodes: r
     [isOwnerless, 'have no controller and will be deleted permanently'],
     [usesLocalVolume, 'use a local volume and are unavailable while their node is down'],
     [
-      (pod) => blockingBudgets(budgets, pod).length > 0,
+      (pod) => blockingBudgets(budgets, pod).some(coversSingleServicePod),
+      'are the only pod of a Redis or etcd service, and are deleted despite their PodDisruptionBudget if it has one replica',
+    ],
+    [
+      (pod) => blockingBudgets(budgets, pod).some((budget) => !coversSingleServicePod(budget)),
       'are currently blocked by a PodDisruptionBudget, which delays the drain',
     ],
     [toleratesCordon, 'tolerate the cordon, so they may return to their node and stop with it'],

@@ -17,6 +17,7 @@ export interface PodDisruptionBudget extends KubeObject {
   };
   readonly status?: {
     readonly disruptionsAllowed?: number;
+    readonly expectedPods?: number;
     readonly currentHealthy?: number;
     readonly desiredHealthy?: number;
     readonly conditions?: readonly { readonly type: string; readonly lastTransitionTime?: string }[];

@@ -5,6 +5,7 @@ import { type Identity, matchesEntry, resolveMachine } from '../../../rack/machi
 import { macsToHold } from '../../../rack/memory/removed-machines.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { backupDeps } from '../../etcd/backup/backup-deps.ts';
+import { runsOvn } from '../reset/leave-ovn.ts';
 import type { Fence } from './fence.ts';
 import { removalBlocked } from './removal-blocked.ts';
 import type { RemoveDeadDeps } from './remove-dead-plan.ts';
@@ -61,6 +62,7 @@ export function removeDeadDeps(
       leave: ({ id }, signal) => removeMember(id, { by: others, talos: cluster.talos, signal }),
     },
     kube: isKubeReachable ? cluster.kube : undefined,
+    hasOvn: runsOvn(entry, spec),
     claim,
   };
 }

@@ -5,6 +5,7 @@ import type { ClusterLock } from '../../../rack/access/cluster-lock.ts';
 import { type BackupStepOptions, backupStep } from '../../etcd/backup/backup-step.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { deleteNode } from '../reset/delete-node.ts';
+import { leaveOvn } from '../reset/leave-ovn.ts';
 import { type ConfirmUnreachableOptions, confirmUnreachable, stillUnreachableGate } from './confirm-unreachable.ts';
 import { otherMembersHealthyGate, quorumWithoutMemberGate } from './etcd-gates.ts';
 import type { Fence } from './fence.ts';
@@ -20,6 +21,8 @@ export interface RemoveDeadDeps {
   readonly etcd: Pick<LeaveEtcd, 'ask' | 'leave'>;
   /** Absent when Kubernetes is unreachable. The Node cannot be deleted then, and the plan omits that step. */
   readonly kube: UseKube | undefined;
+  /** It holds a member of OVN's databases. */
+  readonly hasOvn?: boolean;
   readonly claim: Pick<ClusterLock, 'step' | 'gate'>;
 }
 
@@ -27,7 +30,17 @@ export interface RemoveDeadDeps {
  * Plan that removes an unreachable machine from etcd and Kubernetes without touching its disk. Its etcd member is
  * removed only while all other members are healthy.
  */
-export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, kube, claim }: RemoveDeadDeps): Plan {
+export function removeDeadPlan({
+  entry,
+  silence,
+  fence,
+  backup,
+  removed,
+  etcd,
+  kube,
+  claim,
+  hasOvn,
+}: RemoveDeadDeps): Plan {
   const { name } = entry;
   const unreachable = confirmUnreachable({ ...silence, name });
   const off =
@@ -47,6 +60,19 @@ export function removeDeadPlan({ entry, silence, fence, backup, removed, etcd, k
     ...(kube === undefined ? [] : [claim.gate]),
   ];
   const forget = kube === undefined ? [] : [{ ...deleteNode(name, kube, [leave.id]), gates }];
+  const ovn =
+    kube !== undefined && hasOvn
+      ? [
+          {
+            ...leaveOvn(
+              entry,
+              kube,
+              forget.map(({ id }) => id),
+            ),
+            gates,
+          },
+        ]
+      : [];
   const left = { ...leave, gates: [otherMembersHealthyGate(name, etcd.ask), ...gates] };
-  return [unreachable, ...off, backedUp, ...claimed, { ...quarantined, gates }, left, ...forget];
+  return [unreachable, ...off, backedUp, ...claimed, { ...quarantined, gates }, left, ...forget, ...ovn];
 }

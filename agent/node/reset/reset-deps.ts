@@ -1,3 +1,4 @@
+import { runsOvn } from './leave-ovn.ts';
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { readEtcdMembership } from '../../../rack/access/etcd-state.ts';
@@ -41,6 +42,7 @@ export function resetDeps(
     journal: rack.journal,
     kube: isKubeReachable ? kube : undefined,
     isRunning,
+    hasOvn: runsOvn(entry, spec),
     claim,
     copies: replicasGate(entry, { find, kube, clock: rack.ports.clock, otherDisks: approvedOthers }, policy),
     backup: backupDeps(rack),

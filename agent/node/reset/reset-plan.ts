@@ -8,6 +8,7 @@ import { type TakeDownDeps, takeNodeDown } from '../../disruption/take-node-down
 import { type BackupStepOptions, backupStep } from '../../etcd/backup/backup-step.ts';
 import { type LeaveEtcd, leaveEtcd } from '../../etcd/member/leave-etcd.ts';
 import { deleteNode } from './delete-node.ts';
+import { leaveOvn, ovnQuorumGate } from './leave-ovn.ts';
 import { type ResetMachine, resetMachine } from './reset-machine.ts';
 
 export interface ResetDeps extends Pick<TakeDownDeps, 'spec' | 'journal'> {
@@ -18,6 +19,8 @@ export interface ResetDeps extends Pick<TakeDownDeps, 'spec' | 'journal'> {
   readonly kube: UseKube | undefined;
   /** False for a machine in maintenance mode: its pods are gone, but no kubelet is left to report that. */
   readonly isRunning: boolean;
+  /** It holds a member of OVN's databases. */
+  readonly hasOvn?: boolean;
   readonly claim: Pick<ClusterLock, 'step' | 'gate'>;
   /** Evaluated before the cordon, before the etcd removal and before the wipe. */
   readonly copies: Gate;
@@ -31,8 +34,10 @@ export interface ResetDeps extends Pick<TakeDownDeps, 'spec' | 'journal'> {
 export function resetPlan(deps: ResetDeps): Plan {
   const { entry, machine, etcd, kube, claim, copies, isRunning, backup, spec, journal } = deps;
   const gates = kube === undefined ? [] : [copies, claim.gate];
+  const ovn = kube !== undefined && deps.hasOvn ? ovnRemoval(entry, kube, gates) : { first: [], last: [] };
   const steps = [
     backupUnlessEtcdLost(etcd, { ...backup, after: [] }),
+    ...ovn.first,
     // Runs for every role: the machine itself reports whether it is a member.
     { ...leaveEtcd({ ...etcd, entry, after: [] }), gates },
     { ...resetMachine({ ...machine, entry, isLinstorGated: gates.includes(copies), after: [] }), gates },
@@ -41,8 +46,14 @@ export function resetPlan(deps: ResetDeps): Plan {
   const takenDown = isRunning
     ? takeNodeDown(entry, { spec, journal, cluster: { kube } }, { after: [], steps, gates: [copies] })
     : steps;
-  return inSequence([claim.step, ...takenDown, deleteNode(entry.name, kube, [])]);
+  return inSequence([claim.step, ...takenDown, deleteNode(entry.name, kube, []), ...ovn.last]);
 }
+
+/** The member is removed while it can still vote, and again after the wipe, because its pod can rejoin until then. */
+const ovnRemoval = (entry: MachineSpec, kube: UseKube, gates: readonly Gate[]) => ({
+  first: [{ ...leaveOvn(entry, kube, []), gates: [ovnQuorumGate(entry, kube), ...gates] }],
+  last: [leaveOvn(entry, kube, [], `forget-ovn/${entry.name}`)],
+});
 
 /** Evaluates in advance what the etcd removal would refuse, so that such a node is not drained first. */
 export const etcdRemovalGate = (etcd: Omit<LeaveEtcd, 'after'>): Gate => ({

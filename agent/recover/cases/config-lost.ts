@@ -16,6 +16,7 @@ import { isOtherMachine } from '../../node/replace/needs-removal.ts';
 import { replaceMachine } from '../../node/replace/replace-machine.ts';
 import { slotOf } from '../../node/replace/slot-of.ts';
 import { deleteNode } from '../../node/reset/delete-node.ts';
+import { leaveOvn, runsOvn } from '../../node/reset/leave-ovn.ts';
 import { resetDeps } from '../../node/reset/reset-deps.ts';
 import { proposeWipe } from '../../node/wipe/run-wipe.ts';
 import { type MachineFacts, responseOf } from '../../status/cluster-facts.ts';
@@ -51,6 +52,7 @@ export const configLost = (role: MachineFacts['role']): RecoveryCase =>
         ...[
           leaveEtcd({ ...etcd, entry, after: [] }),
           deleteNode(machine, rack.cluster.kube, []),
+          ...(runsOvn(entry, rack.options.rackFile.spec) ? [leaveOvn(entry, rack.cluster.kube, [])] : []),
           forgetInstall(machine, rack.memory, []),
         ].map((step) => ({ ...step, gates })),
       ]);

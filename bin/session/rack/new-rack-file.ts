@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { defineFault } from '../../../core/fault.ts';
-import { defaultKubernetesVersion } from '../../../core/rack-spec/default-kubernetes-version.ts';
 import { parseIpv4 } from '../../../core/values/ipv4.ts';
 import type { Starter } from '../../../rack/index.ts';
 import type { World } from '../world.ts';
@@ -29,7 +28,7 @@ export const withStarterOptions = (command: Command): Command =>
     .argument('[rack-file]', 'rack file to create; never overwritten', 'rack.yaml')
     .option('--name <name>', 'cluster name', 'rack-1')
     .option('--talos <version>', 'Talos version', 'v1.13.9')
-    .option('--kubernetes <version>', 'Kubernetes version', defaultKubernetesVersion)
+    .option('--kubernetes <version>', 'Kubernetes version', 'v1.34.1')
     .option('--vip <address>', "control plane VIP: an unused address in the machines' subnet", parseAddress)
     .option('--flux <url>', 'Flux source for the remaining layers: a git URL or oci://…');
 

@@ -19,7 +19,12 @@ export const internalCa = (namespace: string): readonly KubeObject[] => [
       issuerRef: selfSigned,
     },
   },
-  { apiVersion: 'cert-manager.io/v1', kind: 'Issuer', metadata: { name, namespace }, spec: { ca: { secretName: name } } },
+  {
+    apiVersion: 'cert-manager.io/v1',
+    kind: 'Issuer',
+    metadata: { name, namespace },
+    spec: { ca: { secretName: name } },
+  },
 ];
 
 /** Turns on mutual TLS in a LinstorCluster or LinstorSatelliteConfiguration. */
@@ -30,7 +35,10 @@ export const withInternalTls = (object: KubeObject): KubeObject => ({
     internalTLS: { certManager: { kind: 'Issuer', name } },
     // LINSTOR reads its certificate only at startup, so one that expired after the default 90 days would stay in use.
     patches: [
-      { target: { kind: 'Certificate' }, patch: JSON.stringify([{ op: 'add', path: '/spec/duration', value: tenYears }]) },
+      {
+        target: { kind: 'Certificate' },
+        patch: JSON.stringify([{ op: 'add', path: '/spec/duration', value: tenYears }]),
+      },
     ],
   },
 });

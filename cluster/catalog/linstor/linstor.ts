@@ -1,7 +1,10 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { selfSigned } from '../cert-manager/cert-manager.ts';
 import type { Component } from '../component.ts';
+import { internalCa, withInternalTls } from './internal-tls.ts';
 import { storageClasses } from './storage-classes.ts';
+
+const namespace = 'piraeus-datastore';
 
 export const linstor: Component = {
   id: 'linstor',
@@ -9,9 +12,14 @@ export const linstor: Component = {
   purpose: 'volumes replicated across nodes',
   license: 'Apache-2.0',
   chart: { repository: 'oci://ghcr.io/piraeusdatastore/piraeus-operator', name: 'piraeus', version: '2.10.2' },
-  namespace: { name: 'piraeus-datastore', privileged: true },
+  namespace: { name: namespace, privileged: true },
   values: () => ({ installCRDs: true, tls: { certManagerIssuerRef: selfSigned } }),
-  config: (facts) => [cluster, satellitesOnTalos, ...storageClasses(facts)],
+  config: (facts) => [
+    ...(facts.hasLinstorTls
+      ? [...internalCa(namespace), ...[cluster, satellitesOnTalos].map(withInternalTls)]
+      : [cluster, satellitesOnTalos]),
+    ...storageClasses(facts),
+  ],
   ready: [{ apiVersion: 'piraeus.io/v1', kind: 'LinstorCluster', condition: 'Available' }],
   needs: ['cert-manager', 'snapshot-controller'],
   provides: 'storage',

@@ -30,6 +30,10 @@ export const platformSettings = z.strictObject({
     .describe(
       'Chart or manifest version per component. It overrides the version that this release of Rackwright selects.',
     ),
+  linstorTls: z
+    .boolean()
+    .optional()
+    .describe('Use mutual TLS between the LINSTOR controller and its satellites. Off if omitted.'),
   serviceAddresses: z
     .array(addressRange)
     .default([])

@@ -41,7 +41,9 @@ describe.each([1, 2, 3, 5])('rendered by Helm for %i nodes, each service', (node
 
   it('has names that stay within limits after Flux and the operators extend them', () => {
     for (const { kind, metadata } of objects) {
-      expect([kind, metadata.name, metadata.name.length <= 63]).toEqual([kind, metadata.name, true]);
+      // These names never become a label or a host name.
+      const limit = /^(ClusterRole|ValidatingAdmissionPolicy|PersistentVolumeClaim)/.test(kind) ? 253 : 63;
+      expect([kind, metadata.name, metadata.name.length <= limit]).toEqual([kind, metadata.name, true]);
     }
     expect(of(objects, 'Cluster').every(({ metadata }) => metadata.name.length <= 50)).toBe(true);
     const keepers = digList(of(objects, 'ClickHouseInstallation')[0], 'spec', 'configuration', 'zookeeper', 'nodes');

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { dig, digList, digText, type KubeObject } from '../../../cluster/index.ts';
+import { dig, digList, digText, type KubeObject, parseManifests } from '../../../cluster/index.ts';
 import { buildHelm } from './build-helm.ts';
 import { fullRack, renderReleases, serviceInstance } from './render-releases.ts';
 
@@ -58,6 +58,37 @@ describe('a tenant cluster', () => {
     const name = find(large.own, 'KubevirtMachineTemplate')?.metadata.name;
     expect(name).not.toBe(find(small.own, 'KubevirtMachineTemplate')?.metadata.name);
     expect(find(large.own, 'MachineDeployment')).toHaveProperty('spec.template.spec.infrastructureRef.name', name);
+  });
+
+  it('boots workers of a version without an image from the newest image', async () => {
+    const { own } = await orderedWith({ version: 'v1.35.8' });
+    expect(JSON.stringify(find(own, 'KubevirtMachineTemplate'))).toContain('container-disk:v1.34.1"');
+  });
+
+  it('gets the CSI driver and a default StorageClass on replicated volumes', async () => {
+    const { own } = await orderedWith({});
+    const set = find(own, 'ClusterResourceSet');
+    expect(dig(set, 'spec', 'clusterSelector', 'matchLabels')).toEqual(find(own, 'Cluster')?.metadata.labels);
+    const name = digText(digList(set, 'spec', 'resources')[0], 'name');
+    const source = own.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === name);
+    const inside = parseManifests(digText(source, 'data', 'objects.yaml') ?? '', 'objects.yaml');
+    expect(find(inside, 'StorageClass')).toMatchObject({
+      provisioner: find(inside, 'CSIDriver')?.metadata.name,
+      parameters: { infraStorageClassName: 'replicated' },
+    });
+    expect(inside.map(({ kind }) => kind)).toContain('DaemonSet');
+  });
+
+  it('opens the node ports of its workers, and no other, to its load balancers', async () => {
+    const { own } = await orderedWith({});
+    const policy = own.find(({ kind, metadata }) => kind === 'CiliumNetworkPolicy' && metadata.name.endsWith('-lb'));
+    expect(dig(policy, 'spec')).toMatchObject({
+      endpointSelector: { matchLabels: { 'cluster.x-k8s.io/cluster-name': 'kubernetes-prod' } },
+      ingress: [
+        { toPorts: [{ ports: ['TCP', 'UDP'].map((protocol) => ({ port: '30000', endPort: 32_767, protocol })) }] },
+      ],
+    });
+    expect(JSON.stringify(own)).toContain('--cluster-name=kubernetes-prod"');
   });
 
   it("gets its CNI from the host cluster's Flux, through its own kubeconfig", async () => {

@@ -21,7 +21,14 @@ interface Controller {
  * A controller that serves a tenant cluster from the host cluster. It runs outside the tenant cluster, so that
  * credentials for the host cluster never enter it.
  */
-export function controllerObjects({ cluster, name, namespace, rules, containers, shared }: Controller): readonly KubeObject[] {
+export function controllerObjects({
+  cluster,
+  name,
+  namespace,
+  rules,
+  containers,
+  shared,
+}: Controller): readonly KubeObject[] {
   const metadata = { name, namespace };
   const labels = { 'app.kubernetes.io/name': name };
   const common = {

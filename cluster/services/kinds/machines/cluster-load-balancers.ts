@@ -20,7 +20,12 @@ export function loadBalancerObjects(cluster: string, namespace: string): readonl
     `--cluster-name=${cluster}`,
     '--authentication-skip-lookup=true',
   ];
-  const container = { name: 'controller', image: cloudControllerImage, command: ['/bin/kubevirt-cloud-controller-manager'], args };
+  const container = {
+    name: 'controller',
+    image: cloudControllerImage,
+    command: ['/bin/kubevirt-cloud-controller-manager'],
+    args,
+  };
   return [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data: { 'cloud.yaml': config } },
     ...controllerObjects({
@@ -32,7 +37,14 @@ export function loadBalancerObjects(cluster: string, namespace: string): readonl
       shared: { path: '/config', source: { configMap: { name } } },
     }),
     ...refuseExternalIps(name, namespace),
-    openToWorld({ name, namespace, pods: workerPods(cluster), port: '30000', endPort: 32_767, protocols: ['TCP', 'UDP'] }),
+    openToWorld({
+      name,
+      namespace,
+      pods: workerPods(cluster),
+      port: '30000',
+      endPort: 32_767,
+      protocols: ['TCP', 'UDP'],
+    }),
   ];
 }
 
@@ -50,7 +62,9 @@ function refuseExternalIps(account: string, namespace: string): readonly KubeObj
       spec: {
         matchConstraints: { resourceRules: [services] },
         matchConditions: [{ name: 'controller', expression: isController }],
-        validations: [{ expression: '!has(object.spec.externalIPs)', message: 'a tenant cluster cannot set externalIPs' }],
+        validations: [
+          { expression: '!has(object.spec.externalIPs)', message: 'a tenant cluster cannot set externalIPs' },
+        ],
       },
     },
     {

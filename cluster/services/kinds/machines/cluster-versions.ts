@@ -12,7 +12,12 @@ const release = (version: string, tag = version): Release => ({
 });
 
 /** The versions of tenant clusters, each with the tag of its worker image. Kamaji supports nothing after 1.35. */
-export const clusterReleases = [release('v1.32.1'), release('v1.33.5'), release(newestImage), release('v1.35.8', newestImage)];
+export const clusterReleases = [
+  release('v1.32.1'),
+  release('v1.33.5'),
+  release(newestImage),
+  release('v1.35.8', newestImage),
+];
 
 const rule = versionRule(clusterReleases, newestImage);
 

@@ -22,6 +22,7 @@ export function volumeObjects(cluster: string, namespace: string, pins: Pins): r
       '--endpoint=unix:/csi/csi.sock',
       `--infra-cluster-namespace=${namespace}`,
       `--infra-cluster-labels=cluster.x-k8s.io/cluster-name=${cluster}`,
+      `--tenant-cluster-kubeconfig=${tenantKubeconfig}`,
       '--run-node-service=false',
     ],
   };

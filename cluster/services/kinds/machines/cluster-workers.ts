@@ -1,7 +1,7 @@
-import { installKubernetes, workerImage } from './cluster-versions.ts';
 import type { ImageMirror } from '../../../catalog/image-mirrors.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
 import { unquoted } from '../../chart/template-text.ts';
+import { installKubernetes, workerImage } from './cluster-versions.ts';
 import { mirrorFiles } from './worker-mirrors.ts';
 
 interface Workers {
@@ -20,7 +20,10 @@ const infrastructure = 'infrastructure.cluster.x-k8s.io/v1alpha1';
 const bootstrap = 'bootstrap.cluster.x-k8s.io/v1beta1';
 
 /** The labels that Cluster API puts on the pods of a cluster's workers. */
-export const workerPods = (name: string) => ({ 'cluster.x-k8s.io/cluster-name': name, 'cluster.x-k8s.io/role': 'worker' });
+export const workerPods = (name: string) => ({
+  'cluster.x-k8s.io/cluster-name': name,
+  'cluster.x-k8s.io/role': 'worker',
+});
 
 /** Worker VMs that join a cluster. They are replaced when they fail or their host node is drained. */
 export function workerObjects({
@@ -54,7 +57,15 @@ export function workerObjects({
       apiVersion: bootstrap,
       kind: 'KubeadmConfigTemplate',
       metadata,
-      spec: { template: { spec: { joinConfiguration: { nodeRegistration: {} }, preKubeadmCommands: [installKubernetes(version)], ...files } } },
+      spec: {
+        template: {
+          spec: {
+            joinConfiguration: { nodeRegistration: {} },
+            preKubeadmCommands: [installKubernetes(version)],
+            ...files,
+          },
+        },
+      },
     },
     {
       apiVersion: 'cluster.x-k8s.io/v1beta1',

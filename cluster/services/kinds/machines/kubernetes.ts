@@ -1,8 +1,3 @@
-import { releaseImages } from '../../values/version-rule.ts';
-import { cloudControllerImage, loadBalancerObjects } from './cluster-load-balancers.ts';
-import { clusterReleases, clusterVersionRule, workerRepository } from './cluster-versions.ts';
-import { volumeObjects } from './cluster-volumes.ts';
-import { csiImages } from './csi-images.ts';
 import { cilium, ciliumChart } from '../../../catalog/cilium/cilium.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { openToWorld } from '../../external-access.ts';
@@ -10,10 +5,15 @@ import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed } from '../../values/change-rule.ts';
 import { replicaCountRule } from '../../values/value-rule.ts';
+import { releaseImages } from '../../values/version-rule.ts';
 import { controlPlaneObjects, controlPlanePods, controlPlaneReady } from './cluster-control-plane.ts';
 import { clusterEtcd, dataStoreFor } from './cluster-etcd.ts';
+import { cloudControllerImage, loadBalancerObjects } from './cluster-load-balancers.ts';
 import { subnetRule } from './cluster-subnets.ts';
+import { clusterReleases, clusterVersionRule, workerRepository } from './cluster-versions.ts';
+import { volumeObjects } from './cluster-volumes.ts';
 import { workerObjects } from './cluster-workers.ts';
+import { csiImages } from './csi-images.ts';
 import { instanceType } from './instance-type.ts';
 
 export const kubernetes = defineService({

@@ -1,10 +1,10 @@
-import { nginxConfig, shardPort } from './nginx-config.ts';
 import { describeExternalAddress } from '../../external-access.ts';
 import { claimOf } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { port, webServer } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
 import { cpuRule, oneOf, replicaCountRule } from '../../values/value-rule.ts';
+import { nginxConfig, shardPort } from './nginx-config.ts';
 import { fullAddress, proxyObjects, proxyPods } from './proxy-objects.ts';
 
 const image = 'docker.io/library/nginx:1.30.8-alpine';

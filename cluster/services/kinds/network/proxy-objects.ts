@@ -74,7 +74,10 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
         },
       },
     },
-    ...exposeWithLoadBalancer({ name, namespace, pods, port: String(proxyPort), protocols: ['TCP'], keepsClientAddress }, values.port),
+    ...exposeWithLoadBalancer(
+      { name, namespace, pods, port: String(proxyPort), protocols: ['TCP'], keepsClientAddress },
+      values.port,
+    ),
     disruptionBudget(name, namespace, pods),
   ];
 }
