@@ -24,6 +24,7 @@ it.each([
   ['multus', 'v4.2.4', 'newTag: v4.2.4-thick', 'ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick'],
   ['kamaji', '26.8.2-edge', 'ref:\n    tag: 26.8.2-edge', 'clastix/kamaji:26.8.2-edge'],
   ['cilium', '1.19.5', 'version: 1.19.5', 'quay.io/cilium/cilium:v1.19.5'],
+  ['cluster-api', '0.19.0', 'version: 0.19.0', 'registry.k8s.io/cluster-api/cluster-api-controller:v1.10.1'],
   ['redis-operator', '3.3.0', 'https://spotahome.github.io', 'quay.io/spotahome/redis-operator:v1.3.0-rc1'],
 ])('renders %s at %s and lists its images', (id, version, rendered, image) => {
   const rack = rackWith({ with: [id], versions: { [id]: version } });

@@ -33,6 +33,8 @@ describe('chart workarounds', () => {
     ['cilium', 'restarts its agents when a setting changes', 'rollOutCiliumPods', true],
     ['cilium', 'restarts its operator when a setting changes', 'operator.rollOutPods', true],
     ['cilium', 'restarts Envoy when a setting changes', 'envoy.rollOutPods', true],
+    ['cilium', 'lets VMs reach Services after KubeVirt was removed', 'socketLB.hostNamespaceOnly', true],
+    ['cilium', 'keeps the CNI config of a removed Multus', 'cni.exclusive', false],
     ['haproxy', 'runs the LTS release', 'image.tag', '3.4.3'],
     ['redis-operator', 'runs the image of its release', 'image.tag', 'v3.3.5'],
     ['seaweedfs', 'has a COSI driver that restarts after a crash', 'cosi.image', expect.stringMatching(/:v0\.3\.1$/)],

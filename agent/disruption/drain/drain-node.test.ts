@@ -82,7 +82,7 @@ describe('drainNode, with a PodDisruptionBudget that covers one pod', () => {
     };
     const only = pod('only', { labels: { 'app.kubernetes.io/component': 'sentinel' } });
     const { apply, deleted } = setUp([only], ['only'], { PodDisruptionBudget: [budget], [kind]: [{ spec }] });
-    const code = await apply().catch((fault: { code: string }) => fault.code);
+    const code = await apply().catch((fault: unknown) => (fault as { code: string }).code);
     expect([deleted, code]).toEqual([expected, expected.length === 0 ? 'agent/pods-held' : undefined]);
   });
 });

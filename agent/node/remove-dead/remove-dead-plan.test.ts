@@ -25,7 +25,7 @@ const clusterOf = (...names: readonly string[]): EtcdCluster => ({
   doubts: [],
 });
 
-function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
+function planFor(name: string, cluster: EtcdCluster, switched?: PowerState, hasOvn = false) {
   const entry = healthySpec.machines.find((one) => one.name === name)!;
   const left: bigint[] = [];
   const kube = () => Promise.reject(new Error('unexpected Kubernetes call'));
@@ -34,6 +34,7 @@ function planFor(name: string, cluster: EtcdCluster, switched?: PowerState) {
   const power = { by: 'its switch', status: async () => switched, off: async (how: string) => void reported.push(how) };
   const plan = removeDeadPlan({
     entry,
+    hasOvn,
     fence: switched && fenceBy(name, power as unknown as MachinePower, new VirtualClock()),
     silence: {
       addresses: () => [],
@@ -64,6 +65,11 @@ describe('removeDeadPlan', () => {
       ['leave-etcd/cp-2', ['quarantine/cp-2']],
       ['delete-node/cp-2', ['leave-etcd/cp-2']],
     ]);
+  });
+
+  it("removes a control plane from OVN's databases last", () => {
+    const { plan } = planFor('cp-2', clusterOf('cp-1', 'cp-2!', 'cp-3'), undefined, true);
+    expect(plan.at(-1)).toMatchObject({ id: 'leave-ovn/cp-2', after: ['delete-node/cp-2'] });
   });
 
   it('fences a machine with power control, and removes nothing while it reports on', async () => {

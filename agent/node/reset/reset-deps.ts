@@ -1,4 +1,3 @@
-import { runsOvn } from './leave-ovn.ts';
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { readEtcdMembership } from '../../../rack/access/etcd-state.ts';
@@ -9,6 +8,7 @@ import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { readSystemVolumes } from '../../../talos/index.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
 import { backupDeps } from '../../etcd/backup/backup-deps.ts';
+import { runsOvn } from './leave-ovn.ts';
 import { otherWipedDisks } from './other-wiped-disks.ts';
 import { replicasGate } from './replicas-gate.ts';
 import type { ResetDeps } from './reset-plan.ts';

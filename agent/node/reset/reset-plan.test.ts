@@ -25,3 +25,19 @@ it.each([
   }, 'node-1');
   expect([taken, rack.machine('node-1').wipes]).toEqual([wipesAtBackups, 1]);
 });
+
+it("a control plane leaves OVN's databases before etcd, and again after the wipe", async () => {
+  const rack = await InMemoryRack.start();
+  let ids: readonly string[] = [];
+  await rack.run(async (open, entry) => {
+    const deps = resetDeps(open, entry, { isKubeReachable: true, isRunning: true, approved: undefined });
+    ids = resetPlan({ ...deps, hasOvn: true }).map(({ id }) => id);
+    return undefined;
+  }, 'cp-2');
+  expect(ids.filter((id) => /^(leave|reset|forget)/.test(id))).toEqual([
+    'leave-ovn/cp-2',
+    'leave-etcd/cp-2',
+    'reset/cp-2',
+    'forget-ovn/cp-2',
+  ]);
+});

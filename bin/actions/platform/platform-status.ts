@@ -25,7 +25,7 @@ export const platformStatus = (
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
-    for (const warning of await readWarnings(path, world)) world.err.write(`warning: ${warning}\n`);
+    for (const warning of await readWarnings(path, flags, world)) world.err.write(`warning: ${warning}\n`);
     let listing: Listing<LayerState> | undefined;
     const poll = async () => (listing = await listPlatform(path, world, flags));
     if (watch) await watchList(world, async () => renderListingParts(await poll(), output, world));
@@ -33,8 +33,8 @@ export const platformStatus = (
     return listing?.items.every(isReady) === true ? 0 : 2;
   });
 
-async function readWarnings(path: string, world: World): Promise<readonly string[]> {
-  const { spec, kube } = await openPlatform(path, world);
+async function readWarnings(path: string, flags: TalosconfigFlags, world: World): Promise<readonly string[]> {
+  const { spec, kube } = await openPlatform(path, flags, world);
   const now = world.clock.now();
   // The listing reports an unreachable cluster, and a watch outlasts it.
   const ofServices = await kube((client) => readServiceWarnings(client, now)).catch(() => []);

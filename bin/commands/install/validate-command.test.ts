@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { rackText } from '../../../test/catalog/rack-text.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { runCli } from '../../run-cli.ts';
@@ -17,6 +18,15 @@ describe('rackwright validate', () => {
     const { exitCode, out } = await run(rackFile);
     expect([exitCode, out]).toEqual([0, mentioning('rack.yaml', 'rack-7', 3, 0)]);
     expect(out).toMatch(mentions('flux-install.yaml'));
+  });
+
+  it('warns about components that do not support the Kubernetes version, and still exits with 0', async () => {
+    const text = rackText({ kubernetes: { version: 'v1.32.1' } });
+    const { exitCode, out } = await run(text, '-o', 'json');
+    expect([exitCode, (JSON.parse(out) as { warnings: string[] }).warnings]).toEqual([
+      0,
+      expect.arrayContaining([expect.stringContaining('cert-manager')]),
+    ]);
   });
 
   it('reports the location of an error and exits with 4', async () => {

@@ -57,7 +57,8 @@ it('pins no chart, manifest or image that differs from its release unless truste
   const pins = () => world.files.readText('/work/pins.yaml');
   expect(await runCli(['platform', 'pin'], world)).toBe(3);
   expect(world.said.err).toMatch(mentions('cert-manager:v1.21.1', `sha256:${aa}`));
-  for (const differing of ['experimental-install.yaml', 'metrics-server:v0.7.2']) expect(world.said.err).toContain(differing);
+  for (const differing of ['experimental-install.yaml', 'metrics-server:v0.7.2'])
+    expect(world.said.err).toContain(differing);
   expect(await pins()).toBe('');
 
   expect(await runCli(['platform', 'pin', '--trust'], world)).toBe(0);

@@ -25,7 +25,8 @@ export const cilium: Component = {
     ...kubePrism,
     kubeProxyReplacement: true,
     // VM traffic bypasses the sockets of its pod. Without this, VMs cannot reach any Service, including DNS.
-    ...(has('kubevirt') ? { socketLB: { hostNamespaceOnly: true } } : {}),
+    // It is always set, because VMs keep running when KubeVirt is removed from the platform.
+    socketLB: { hostNamespaceOnly: true },
     ...(isDualStack ? { ipv6: { enabled: true } } : {}),
     ipam: { mode: 'kubernetes' },
     // Talos already mounts the cgroup file system.
@@ -58,8 +59,9 @@ export const cilium: Component = {
     hubble: { enabled: false },
     // Read when the operator starts, so the Gateway API CRDs must exist by then.
     gatewayAPI: { enabled: has('gateway-api') },
-    // Otherwise Cilium renames the CNI config of Multus. When chained behind Kube-OVN it touches no CNI config.
-    ...(has('multus') ? { cni: { exclusive: false } } : {}),
+    // Otherwise Cilium renames the CNI config of Multus, which also stays once installed. When chained behind Kube-OVN
+    // it touches no CNI config.
+    cni: { exclusive: false },
     ...(has('kube-ovn') ? chainedValues(usedSubnets) : {}),
   }),
   objects: ({ has }) => (has('kube-ovn') ? [chainedConfig] : []),

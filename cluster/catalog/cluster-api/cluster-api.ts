@@ -4,13 +4,20 @@ import type { PlatformFacts } from '../platform-facts.ts';
 
 const namespace = 'capi-operator-system';
 
-/**
- * The version of Cluster API core and the kubeadm provider. An upgrade may skip at most three minor versions, and
- * Rackwright 0.1.0 installed 1.10.
- */
-const version = 'v1.13.5';
+interface Versions {
+  readonly operator: string;
+  /** Cluster API core and the kubeadm provider. */
+  readonly core: string;
+  readonly kubevirt: string;
+}
 
-const providersOf = ({ has }: PlatformFacts) =>
+/** What Rackwright 0.1.0 installed. Its operator, 0.19.0, cannot run a newer core. */
+const earlier = { operator: '0.19.0', core: 'v1.10.1', kubevirt: 'v0.1.10' };
+
+/** An upgrade of the core may advance by at most three minor versions. */
+const current = { operator: '0.28.0', core: 'v1.13.5', kubevirt: 'v0.10.5' };
+
+const providersOf = ({ has }: PlatformFacts, { core: version, kubevirt }: Versions) =>
   [
     { kind: 'Core', name: 'cluster-api', version },
     { kind: 'Bootstrap', name: 'kubeadm', version },
@@ -18,13 +25,13 @@ const providersOf = ({ has }: PlatformFacts) =>
     // The tag v0.19.0 has the metadata of v0.18.0, and the operator refuses a version that its metadata does not list.
     // v0.20.0 no longer serves v1alpha1, in which existing control planes are stored.
     ...(has('kamaji') ? [{ kind: 'ControlPlane', name: 'kamaji', version: 'v0.18.0' }] : []),
-    ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: 'v0.10.5' }] : []),
+    ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: kubevirt }] : []),
   ].map((one) => ({ ...one, artifact: `provider-${one.name}:${one.version}` }));
 
-function providerObjects(facts: PlatformFacts): KubeObject[] {
+function providerObjects(facts: PlatformFacts, versions: Versions): KubeObject[] {
   const registry = facts.mirror?.charts.replace('oci://', facts.mirror.insecure ? 'http://' : '');
   const secret = facts.mirror?.secret;
-  return providersOf(facts).map(({ kind, name, version, artifact }) => ({
+  return providersOf(facts, versions).map(({ kind, name, version, artifact }) => ({
     apiVersion: 'operator.cluster.x-k8s.io/v1alpha2',
     kind: `${kind}Provider`,
     // Kamaji and KubeVirt keep running when they are removed from the platform, and their clusters need the providers.
@@ -37,6 +44,19 @@ function providerObjects(facts: PlatformFacts): KubeObject[] {
   }));
 }
 
+const partsAt = (versions: Versions): Pick<Component, 'config' | 'providers' | 'images'> => ({
+  config: (facts) => providerObjects(facts, versions),
+  providers: (facts) => providersOf(facts, versions).map(({ artifact }) => artifact),
+  images: [
+    `registry.k8s.io/capi-operator/cluster-api-operator:v${versions.operator}`,
+    `registry.k8s.io/cluster-api/cluster-api-controller:${versions.core}`,
+    `registry.k8s.io/cluster-api/kubeadm-bootstrap-controller:${versions.core}`,
+    'ghcr.io/siderolabs/cluster-api-talos-controller:v0.6.12',
+    'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.18.0',
+    `quay.io/capk/capk-manager:${versions.kubevirt}`,
+  ],
+});
+
 export const clusterApi: Component = {
   id: 'cluster-api',
   title: 'Cluster API',
@@ -47,12 +67,12 @@ export const clusterApi: Component = {
   chart: {
     repository: 'https://kubernetes-sigs.github.io/cluster-api-operator',
     name: 'cluster-api-operator',
-    version: '0.28.0',
+    version: current.operator,
     digest: '992d05cdc6a053688ce1edc711596aadff5eea7efa0024f42db90f0322de13ef',
   },
   namespace: { name: namespace },
-  config: providerObjects,
-  providers: (facts) => providersOf(facts).map(({ artifact }) => artifact),
+  ...partsAt(current),
+  atVersion: (operator) => partsAt(operator === earlier.operator ? earlier : { ...current, operator }),
   ready: ['Core', 'Bootstrap', 'ControlPlane', 'Infrastructure'].map((kind) => ({
     apiVersion: 'operator.cluster.x-k8s.io/v1alpha2',
     kind: `${kind}Provider`,
@@ -60,13 +80,5 @@ export const clusterApi: Component = {
   })),
   needs: ['cert-manager'],
   after: ['kamaji', 'kubevirt'],
-  images: [
-    'registry.k8s.io/capi-operator/cluster-api-operator:v0.28.0',
-    `registry.k8s.io/cluster-api/cluster-api-controller:${version}`,
-    `registry.k8s.io/cluster-api/kubeadm-bootstrap-controller:${version}`,
-    'ghcr.io/siderolabs/cluster-api-talos-controller:v0.6.12',
-    'docker.io/clastix/cluster-api-control-plane-provider-kamaji:v0.18.0',
-    'quay.io/capk/capk-manager:v0.10.5',
-  ],
   isRetained: true,
 };

@@ -169,7 +169,6 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
       `${change} ${layer} ${field}`.trim(),
     );
     expect([...new Set(differences)]).toEqual([
-      'change cilium spec.values.socketLB.hostNamespaceOnly',
       'change metrics-server spec.values.refuse',
       'add vertical-pod-autoscaler',
       ...['remove haproxy', 'leave kubevirt', 'leave kubevirt-config'],

@@ -36,7 +36,7 @@ afterAll(() => opened.disposeAsync());
 
 async function listen(server: Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  opened.defer(() => void server.close().closeAllConnections());
+  opened.defer(() => server.close().closeAllConnections());
   return (server.address() as AddressInfo).port;
 }
 
@@ -77,7 +77,14 @@ async function startCache(values: Readonly<Record<string, string>>, replicas: nu
       .replace('/etc/ssl/certs/ca-certificates.crt', join(folder, 'trusted.crt'));
     await writeFile(join(home, 'nginx.conf'), local);
     // A single process, so that none is left behind when it is killed.
-    const args = ['-e', 'stderr', '-g', 'daemon off; master_process off; user nobody nogroup;', '-c', join(home, 'nginx.conf')];
+    const args = [
+      '-e',
+      'stderr',
+      '-g',
+      'daemon off; master_process off; user nobody nogroup;',
+      '-c',
+      join(home, 'nginx.conf'),
+    ];
     opened.defer(startProcess(nginx, args, home));
   }
   const urls = addresses.map((address) => `http://${address}:${front}`);

@@ -42,8 +42,9 @@ describe('a real kubelet 1.34', { timeout: 120_000 }, () => {
   async function errorsWith(config: object): Promise<string> {
     await writeFile(join(folder, 'kubelet.json'), JSON.stringify(config));
     const args = ['--config=kubelet.json', `--root-dir=${folder}`, `--cert-dir=${folder}`, '--exit-on-lock-contention'];
-    return (await promisify(execFile)(kubelet, args, { cwd: folder }).catch((failed: { stderr: string }) => failed))
-      .stderr;
+    return (
+      await promisify(execFile)(kubelet, args, { cwd: folder }).catch((failed: unknown) => failed as { stderr: string })
+    ).stderr;
   }
 
   it("rejects Kamaji's config as it is", async () => {
@@ -86,7 +87,7 @@ describe('the script that runs before a worker joins', () => {
     const args = ['-c', script.replaceAll('/etc/default/kubelet', join(bin, 'flags'))];
     const exit = await promisify(execFile)('sh', args, { env: { PATH: `${bin}:/usr/bin:/bin` } }).then(
       () => 0,
-      (failed: { code: number }) => failed.code,
+      (failed: unknown) => (failed as { code: number }).code,
     );
     expect([exit, await readFile(join(bin, 'kubelet'), 'utf8')]).toEqual([code, installed]);
     expect((await readFile(join(bin, 'flags'), 'utf8')).includes('pod-infra')).toBe(installed === 'image');

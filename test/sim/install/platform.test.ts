@@ -93,11 +93,18 @@ describe('rackwright up with a platform and without a repository', () => {
       const status = await testRack.run(['platform', 'status'], { isPlain: true });
       expect(status.out).toMatch(/^LAYER +STATE +MESSAGE\n/);
       expect(status.out).toContain('linstor-config');
-      expectExit(status, 0);
+      // Whether it warns about an end of life depends on the date.
+      expect(status.exitCode).toBe(0);
 
       await testRack.changeFile((text) =>
-        text.replace('profile: minimal', 'profile: minimal\n  with: [metrics-server]'),
+        text.replace('profile: minimal', 'profile: minimal\n  with: [ingress-nginx]'),
       );
+      expect((await testRack.run(['platform', 'status'], { isPlain: true })).err).toMatch(/^warning: ingress-nginx /m);
+      expect((await testRack.run(['upgrade', '--only', 'os', '--dry-run'])).events).toContainEqual(
+        expect.objectContaining({ type: 'plan.doubted', reason: expect.stringContaining('ingress-nginx') as string }),
+      );
+
+      await testRack.changeFile((text) => text.replace('with: [ingress-nginx]', 'with: [metrics-server]'));
       const missing = await testRack.run(['platform', 'status', '-o', 'name'], { isPlain: true });
       expect(missing.out.split('\n')[0]).toBe('layer/metrics-server');
       expectExit(missing, 2);
@@ -110,7 +117,7 @@ describe('rackwright up with a platform and without a repository', () => {
       const fewer = await testRack.run(['platform', 'status'], { isPlain: true });
       expect(fewer.out).toMatch(mentions('StorageClass replicated', 'rackwright up'));
       expectExit(await testRack.up(), 0);
-      expectExit(await testRack.run(['platform', 'status'], { isPlain: true }), 0);
+      expect((await testRack.run(['platform', 'status'], { isPlain: true })).exitCode).toBe(0);
 
       const source = "source: { kind: OCIRepository, url: 'oci://127.226.0.1:5226/platform', tag: main, served: true }";
       await testRack.changeFile((text) => text.replace('flux:', `flux:\n  ${source}`));
