@@ -43,7 +43,9 @@ export function bootServerSwitch(
   return {
     start,
     tryStart: () => failureOf(start()),
-    listen: async () => void (await failureOf(open())),
+    async listen() {
+      await failureOf(open());
+    },
     async stop() {
       const server = await serving?.catch(() => undefined);
       serving = undefined;

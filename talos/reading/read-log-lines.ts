@@ -35,13 +35,14 @@ export async function readLogLines(
   for (;;) {
     const isAtAnchor = anchorFinder(anchor);
     try {
-      return await read({ follow, lastLines: anchor.length === 0 ? lastLines : -1 }, (line) => {
+      await read({ follow, lastLines: anchor.length === 0 ? lastLines : -1 }, (line) => {
         if (isSkipping) isSkipping = !isAtAnchor(line);
         else {
           anchor = [...anchor, line].slice(-anchorLength);
           onLine(line);
         }
       });
+      return;
     } catch (thrown) {
       if (!(thrown instanceof Fault) || thrown.code !== 'talos/proxy-failed') throw thrown;
     }

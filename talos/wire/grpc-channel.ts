@@ -24,9 +24,9 @@ export interface EndpointConnection {
 /** A share of a connection. */
 export interface ConnectionLease {
   readonly endpoint: GrpcEndpoint;
-  release(): void;
+  readonly release: () => void;
   /** Keeps the connection from being handed out again. */
-  retire(): void;
+  readonly retire: () => void;
 }
 
 /** The connection for one call. Release it when the call has ended. */

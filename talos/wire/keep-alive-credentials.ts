@@ -16,7 +16,7 @@ const keepAliveIdle = seconds(5);
 /** Wraps credentials to enable TCP keepalive and to expose the underlying socket. */
 export class KeepAliveCredentials extends ChannelCredentials implements EndpointConnection {
   readonly #inner: ChannelCredentials;
-  readonly #established = Promise.withResolvers<void>();
+  readonly #established = Promise.withResolvers<undefined>();
   #socket: Socket | undefined;
 
   constructor(inner: ChannelCredentials) {
@@ -50,7 +50,7 @@ export class KeepAliveCredentials extends ChannelCredentials implements Endpoint
       connect: (socket) => {
         socket.setKeepAlive(true, scaleTimeout(keepAliveIdle));
         this.#socket = socket;
-        this.#established.resolve();
+        this.#established.resolve(undefined);
         return connector.connect(socket);
       },
       waitForReady: () => connector.waitForReady(),

@@ -1,3 +1,4 @@
+import { faultFrom } from '../../../core/fault.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
 import { blocked, done, type Plan, todo } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
@@ -27,7 +28,8 @@ export async function proposeBootMenu(
   const { spec } = rack.options.rackFile;
   const { clock } = rack.ports;
   const find = machineFinder({ spec, ...rack.watch });
-  const answers = (signal: AbortSignal) => find(entry, signal).then(Boolean, () => false);
+  const answers = (signal: AbortSignal) =>
+    find(entry, signal).then(Boolean, (thrown: unknown) => (faultFrom(thrown).isTimeout ? undefined : false));
   if (await answers(rack.options.stop)) return undefined;
   const wanted = versionBeforeUpgrade(rack.journal, name);
   if (wanted === undefined)

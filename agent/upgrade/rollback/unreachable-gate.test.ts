@@ -16,6 +16,7 @@ describe('unreachableGate', () => {
     ['stops when only Kubernetes reports the node Ready', nodeIs('True'), false, 'stop'],
     ['stops when Talos is reachable and Kubernetes is not', away, true, 'stop'],
     ['passes when Talos is unreachable and the node is NotReady', nodeIs('Unknown'), false, 'pass'],
+    ['waits when neither Kubernetes nor a proxy is reachable', away, undefined, 'wait'],
     ['passes when both Talos and Kubernetes are unreachable', away, false, 'pass'],
   ])('%s', async (_, kube, isHeard, kind) => {
     const gate = unreachableGate('a', { kube, answers: async () => isHeard, mayKubernetesBeUp: async () => true });

@@ -13,8 +13,8 @@ export const bootMenuUnavailable = defineFault<{ name: string; why: string }>('a
 
 interface Probes {
   readonly kube: UseKube;
-  /** Whether the machine's Talos API responds. */
-  readonly answers: (signal: AbortSignal) => Promise<boolean>;
+  /** Whether the machine's Talos API responds; `undefined` if no control plane could proxy the request. */
+  readonly answers: (signal: AbortSignal) => Promise<boolean | undefined>;
   /** Whether Kubernetes may be up although a request timed out. */
   readonly mayKubernetesBeUp: () => Promise<boolean>;
 }
@@ -34,6 +34,7 @@ export const unreachableGate = (name: string, { kube, answers, mayKubernetesBeUp
       return wait(`the Kubernetes API timed out, so ${name} may be Ready`);
     const isReady = node !== undefined && !(node instanceof Fault) && nodeReadiness(node).kind === 'ready';
     const isAlive = isReady || (await answers(signal));
+    if (isAlive === undefined) return wait(`no control plane can proxy a request to ${name}, so it may be running`);
     return isAlive ? stop(bootMenuUnavailable({ name, why: 'it is reachable again, or its node is Ready' })) : pass;
   },
 });

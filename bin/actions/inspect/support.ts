@@ -86,9 +86,13 @@ async function writeArchive(
   await largeFiles.remove(partial);
   const file = await largeFiles.append(partial, 0o600);
   try {
-    await pipeline(packTar(members()), createGzip(), async (chunks: AsyncIterable<Uint8Array>) => {
-      for await (const chunk of chunks) await file.write(chunk);
-    }).finally(() => file.close());
+    try {
+      await pipeline(packTar(members()), createGzip(), async (chunks: AsyncIterable<Uint8Array>) => {
+        for await (const chunk of chunks) await file.write(chunk);
+      });
+    } finally {
+      await file.close();
+    }
     await largeFiles.rename(partial, path);
   } finally {
     await largeFiles.remove(partial);

@@ -8,7 +8,10 @@ import { matchesEntry, resolveMachine } from './resolve-machines.ts';
 
 /** Inspects the machine at an address. */
 export type InspectAddress = (address: string, signal: AbortSignal) => Promise<TalosObservation>;
-/** Inspects the machine of an entry. Faults: `installer/no-answer`, `installer/machine-held`. */
+/**
+ * Inspects the machine of an entry. Faults: `installer/machine-held`, and `installer/no-answer`, which is a timeout
+ * if no control plane could proxy the request.
+ */
 export type FindMachine = (entry: MachineSpec, signal: AbortSignal) => Promise<TalosObservation>;
 
 /**
@@ -38,9 +41,11 @@ export function machineFinder({
     const bugs: Fault[] = [];
     const unreachable: string[] = [];
     const reasons: string[] = [];
+    const codes = new Set<string>();
     const answers = [...addresses].map(async (address) => {
       const observation = await look(address, signal).catch((thrown: unknown) => {
         const fault = faultFrom(thrown);
+        codes.add(fault.code);
         if (fault.kind === 'bug') bugs.push(fault);
         else if (fault.code === 'talos/unreachable') unreachable.push(address);
         else reasons.push(fault.message);
@@ -57,7 +62,7 @@ export function machineFinder({
       if (bugs[0] !== undefined) throw bugs[0];
       throw machineUnreachable(
         { name: entry.name, silent: unreachable.toSorted(), reasons: reasons.toSorted() },
-        { cause: thrown },
+        { cause: thrown, isTimeout: codes.has('talos/proxy-failed') },
       );
     });
     // The reads may have revealed two responders, or that the other one is authenticated by the cluster PKI.

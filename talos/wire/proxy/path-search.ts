@@ -105,7 +105,10 @@ export class PathSearch {
       if (this.#isOver) return;
       const state = channel.getConnectivityState(true);
       if (state === connectivityState.SHUTDOWN) return;
-      if (state !== connectivityState.TRANSIENT_FAILURE) return channel.watchConnectivityState(state, Infinity, follow);
+      if (state !== connectivityState.TRANSIENT_FAILURE) {
+        channel.watchConnectivityState(state, Infinity, follow);
+        return;
+      }
       // grpc-js reveals why it could not connect only to a call.
       ping(direct, undefined, (error) => {
         this.#directError = error === null ? undefined : stripGrpcBoilerplate(error.details);
@@ -131,7 +134,10 @@ export class PathSearch {
       if (this.#isOver) return;
       isAnswered = true;
       this.#pending -= 1;
-      if (error === null || !isPathFailure(error)) return this.#finish({ kind: 'proxy', place });
+      if (error === null || !isPathFailure(error)) {
+        this.#finish({ kind: 'proxy', place });
+        return;
+      }
       if (!isLate) this.#waiting.delete(endpoint.at);
       if (isDialFailure(error)) this.#dialFailure ??= error;
       else if (!this.#waiting.has(endpoint.at)) {
