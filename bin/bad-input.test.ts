@@ -139,7 +139,7 @@ describe('bad input', () => {
         ...options,
       });
     };
-    const look = async () => {
+    const inspect = async () => {
       await importSecrets(secrets);
       const { exitCode, said: output } = await run('get', 'machines', 'rack.yaml');
       server?.close();
@@ -150,13 +150,13 @@ describe('bad input', () => {
 
     it('rejects a response from another node of the cluster', async () => {
       await serve({ certifiedAddress: '127.108.0.9' });
-      expect(await look()).toMatch(mentions('127.108.0.1:50000', 'ERR_TLS_CERT_ALTNAME_INVALID'));
+      expect(await inspect()).toMatch(mentions('127.108.0.1:50000', 'ERR_TLS_CERT_ALTNAME_INVALID'));
     });
 
     it('rejects a response from a node of another cluster', async () => {
       const authority = await createCa({ kind: 'ed25519', organization: 'talos' }, world);
       await serve({ authority });
-      expect(await look()).toMatch(mentions('127.108.0.1:50000', 'self-signed certificate'));
+      expect(await inspect()).toMatch(mentions('127.108.0.1:50000', 'self-signed certificate'));
     });
 
     it('does not treat a truncated list as complete', async () => {
@@ -169,13 +169,13 @@ describe('bad input', () => {
           },
         },
       });
-      expect(await look()).toMatch(mentions('127.108.0.1', 'List', 'connection lost'));
+      expect(await inspect()).toMatch(mentions('127.108.0.1', 'List', 'connection lost'));
     });
 
     it('does not treat an unreadable disk as absent', async () => {
       const disk = { type: 'Disks.block.talos.dev', id: 'sda', yaml: 'size: large\n' };
       await serve({ demandsClientCertificate: false, resources: [disk] });
-      expect(await look()).toMatch(mentions('List', '127.108.0.1:50000', 'sda', 'size'));
+      expect(await inspect()).toMatch(mentions('List', '127.108.0.1:50000', 'sda', 'size'));
     });
   });
 });

@@ -30,7 +30,7 @@ export interface PlanInstallOptions extends RackOptions {
 export const runPlanInstall = (options: PlanInstallOptions, ports: RackPorts): Promise<ExitCode> =>
   runOnRack({ ...options, readOnly: true }, ports, planJob, options.discoveryTimeout);
 
-const noApproval: Approval = { yes: false, confirm: [], ask: async () => 'no' };
+const noApproval: Approval = { yes: false, confirm: [], prompt: async () => 'no' };
 
 const planJob = (options: PlanInstallOptions): RackJob => ({
   isFixed: () => true,

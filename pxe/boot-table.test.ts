@@ -38,7 +38,7 @@ describe('the boot-file table', () => {
   it.each(askers)(
     'serves what it advertises: $name to architecture $type',
     async ({ name, through, ...clientRequests }) => {
-      const { ask: bootFileFor, get } = await rackWith({
+      const { bootFileFor, get } = await rackWith({
         kind: 'boot',
         machine: 'node-1',
         ...(through ? { through: 'ipxe' } : {}),
@@ -60,7 +60,7 @@ describe('the boot-file table', () => {
   it.each(['exit', 'sanboot'] as const)(
     'serves the script that sends an installed machine to its disk: %s',
     async (through) => {
-      const { ask: bootFileFor, get, offers } = await rackWith({ kind: 'local-disk', machine: 'node-1', through });
+      const { bootFileFor, get, offers } = await rackWith({ kind: 'local-disk', machine: 'node-1', through });
       const advertised = bootFileFor({ type: 0, transport: 'tftp', isIpxe: true });
       expect(new TextDecoder().decode(await get(advertised))).toMatch(`#!ipxe\n${through}`);
       expect(offers()[0]?.options.get(175)?.[2]).toBe(1);
@@ -69,7 +69,7 @@ describe('the boot-file table', () => {
   );
 
   it('advertises a missing file to firmware that then boots from disk', async () => {
-    const { ask: bootFileFor, get } = await rackWith({ kind: 'local-disk', machine: 'node-1', through: 'not-found' });
+    const { bootFileFor, get } = await rackWith({ kind: 'local-disk', machine: 'node-1', through: 'not-found' });
     for (const [type, transport] of [
       [7, 'tftp'],
       [16, 'http'],
@@ -82,7 +82,7 @@ describe('the boot-file table', () => {
   });
 
   it('sets the offer priority for iPXE only', async () => {
-    const { ask: bootFileFor, offers } = await rackWith({ kind: 'boot', machine: 'node-1' });
+    const { bootFileFor, offers } = await rackWith({ kind: 'boot', machine: 'node-1' });
     bootFileFor({ type: 7, transport: 'tftp', isIpxe: true });
     bootFileFor({ type: 7, transport: 'tftp', isIpxe: false });
     const [toIpxe, toFirmware] = offers().map(({ options }) => options.get(175));
@@ -114,7 +114,7 @@ describe('the boot-file table', () => {
     );
     await fc.assert(
       fc.asyncProperty(clientRequests, intent, async (one, wish) => {
-        const { ask: bootFileFor, get, isOpen } = await rackWith(wish);
+        const { bootFileFor, get, isOpen } = await rackWith(wish);
         const advertised = bootFileFor(one);
         if (advertised !== undefined) expect((await get(advertised))?.length).toBeGreaterThan(0);
         for (const { name, transport, kind } of bootFiles) {
@@ -189,5 +189,5 @@ async function rackWith(intent: BootIntent) {
   const isOpen = async (transport: 'tftp' | 'http', name: string) =>
     (transport === 'http' ? await overHttp(`/${name}`) : await overTftp(name)) !== undefined;
   const offers = () => network.sent.map(({ bytes }) => packetOf(bytes));
-  return { ask: bootFileFor, get, isOpen, offers };
+  return { bootFileFor, get, isOpen, offers };
 }

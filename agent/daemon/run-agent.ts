@@ -9,7 +9,7 @@ import { watchCluster } from './watch-cluster.ts';
 
 export interface AgentOptions extends RackOptions {
   /** Returns the cluster's status lines, including drift from the rack file. */
-  readonly look: () => Promise<readonly StatusLine[]>;
+  readonly poll: () => Promise<readonly StatusLine[]>;
 }
 
 /**
@@ -20,7 +20,7 @@ export const runAgent = (
   options: AgentOptions,
   ports: RackPorts & Pick<DrillPorts, 'inScratchFolder'>,
 ): Promise<ExitCode> =>
-  runOnRack(options, ports, ({ pause: signal, emit, look, stateDirectory, rackFile }) => ({
+  runOnRack(options, ports, ({ pause: signal, emit, poll, stateDirectory, rackFile }) => ({
     servesBoots: 'always',
     steps: async () => [],
     async work(rack) {
@@ -28,7 +28,7 @@ export const runAgent = (
       const webhook = agent?.webhook === undefined ? undefined : { url: agent.webhook, rack: name, stateDirectory };
       const notify = webhook && ((problems: readonly StatusLine[]) => notifyWebhook(webhook, problems, ports));
       await Promise.all([
-        watchCluster({ look, tell: notify, emit, clock: ports.clock, signal }),
+        watchCluster({ poll, notify, emit, clock: ports.clock, signal }),
         scheduleBackups(rack, ports, signal),
       ]);
       return { kind: 'done', what: 'agent stopped' };

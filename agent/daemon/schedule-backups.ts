@@ -86,7 +86,7 @@ async function backUpOnce(rack: OpenRack, signal: AbortSignal): Promise<void> {
     {
       ...{ rack: spec.name, backup, folder: backupDirectoryIn(stateDirectory), keep: retention, signal },
       ...{ openBucket: () => rackBucket({ ...options, spec }, ports), bucketRetention: retention, stateDirectory },
-      tell: (what, path) => emit({ type: 'file.written', path, what: fileDescriptions[what] }),
+      report: (what, path) => emit({ type: 'file.written', path, what: fileDescriptions[what] }),
     },
     ports,
   );

@@ -24,12 +24,12 @@ async function watch(samples: readonly (readonly StatusLine[])[], answers: numbe
   const place = { url: 'https://ops.example/hook', rack: 'rack-7', stateDirectory: '/state' };
   let at = 0;
   await watchCluster({
-    async look() {
+    async poll() {
       const lines = samples[at++];
       if (at === samples.length) leaving.abort();
       return lines ?? [];
     },
-    tell: (problems) =>
+    notify: (problems) =>
       notifyWebhook(place, problems, {
         ...{ files, clock },
         async openHttp({ body = '' }) {

@@ -11,9 +11,9 @@ const pollInterval: Millis = seconds(30);
 
 export interface WatchCluster {
   /** Returns every line of `rackwright status`, plus anything else that is monitored. */
-  readonly look: () => Promise<readonly StatusLine[]>;
+  readonly poll: () => Promise<readonly StatusLine[]>;
   /** Receives all current problems on each poll, and works out itself which ones it has not delivered yet. */
-  readonly tell?: ((problems: readonly StatusLine[]) => Promise<void>) | undefined;
+  readonly notify?: ((problems: readonly StatusLine[]) => Promise<void>) | undefined;
   readonly emit: Emit;
   readonly clock: Pick<Clock, 'sleep'>;
   readonly signal: AbortSignal;
@@ -23,13 +23,13 @@ export interface WatchCluster {
  * Polls the cluster until the signal aborts, and reports problems as they start and are resolved. External failures are
  * reported as events, never thrown.
  */
-export async function watchCluster({ look, tell, emit, clock, signal }: WatchCluster): Promise<void> {
+export async function watchCluster({ poll, notify, emit, clock, signal }: WatchCluster): Promise<void> {
   let shown: readonly StatusLine[] = [];
   let before: readonly StatusLine[] | undefined;
   let lastWebhookError: string | undefined;
   const isOver = () => signal.aborted;
   while (!isOver()) {
-    const now = (await look().catch(unknownStatus)).filter(isReportable);
+    const now = (await poll().catch(unknownStatus)).filter(isReportable);
     if (isOver()) return;
     if (before !== undefined) {
       const problems = debounceProblems(shown, before, now);
@@ -37,7 +37,7 @@ export async function watchCluster({ look, tell, emit, clock, signal }: WatchClu
       for (const line of begun) emit({ type: 'status.changed', ...line, isOver: false });
       for (const line of over) emit({ type: 'status.changed', ...line, isOver: true });
       shown = problems;
-      const problem = await tell?.(problems).then(
+      const problem = await notify?.(problems).then(
         () => undefined,
         (thrown: unknown) => faultFrom(thrown).message,
       );

@@ -39,7 +39,7 @@ export function memberGates(
   { entry, observation }: Member,
   { isKubeReachable }: { readonly isKubeReachable: boolean },
   policy: Pick<DisruptionPolicy, 'offlineBecause'> = { offlineBecause: undefined },
-): Pick<PowerOffOptions<{ observation: TalosObservation }>, 'gates' | 'look'> {
+): Pick<PowerOffOptions<{ observation: TalosObservation }>, 'gates' | 'inspect'> {
   const { name, role } = entry;
   const { spec } = options.rackFile;
   const { kube } = cluster;
@@ -56,5 +56,5 @@ export function memberGates(
   if (isKubeReachable) gates.push(nodesReadyGate([name], kube), claim.gate);
   if (observation === undefined) return { gates };
   const find = machineFinder({ spec, ...watch });
-  return { gates, look: async (signal) => ({ observation: await find(entry, signal) }) };
+  return { gates, inspect: async (signal) => ({ observation: await find(entry, signal) }) };
 }

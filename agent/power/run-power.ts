@@ -24,7 +24,7 @@ export type PowerRequest = 'on' | 'off' | 'cycle';
 export interface PowerOptions extends RackOptions, Pick<DisruptionPolicy, 'offlineBecause'> {
   /** The machines' names in the rack file. */
   readonly machines: readonly string[];
-  readonly wish: PowerRequest;
+  readonly request: PowerRequest;
   readonly approval: Approval;
 }
 
@@ -41,7 +41,7 @@ interface Switched {
 
 async function propose(
   rack: OpenRack,
-  { machines, wish, approval, offlineBecause }: PowerOptions,
+  { machines, request, approval, offlineBecause }: PowerOptions,
 ): Promise<Proposal<unknown>> {
   const { spec } = rack.options.rackFile;
   const switched: Switched[] = [];
@@ -50,48 +50,48 @@ async function propose(
     switched.push({ entry, power: requirePowerControl(entry, await rack.power(entry)) });
   }
   const entries = switched.map(({ entry }) => entry);
-  const members = wish === 'on' ? [] : await membersAmong(rack, entries);
+  const members = request === 'on' ? [] : await membersAmong(rack, entries);
   const isKubeReachable = members.length > 0 && (await isKubernetesReachable(rack));
-  const planNow = () => planPower(rack, { switched, members, wish, isKubeReachable }, { offlineBecause });
+  const planNow = () => planPower(rack, { switched, members, request, isKubeReachable }, { offlineBecause });
   const view = await viewPlan(
     { spec: { ...spec, machines: entries }, rack: rack.watch.rack(), disks: new Map(), checks: [], blocked: new Map() },
     planNow(),
   );
   // The workloads of these machines cannot be queried, so the effect of powering them off is unknown.
   const unverifiable = members.filter(({ observation }) => observation === undefined || !isKubeReachable);
-  const removed = wish === 'off' ? [] : entries.flatMap((entry) => removedMachineFor(rack, entry) ?? []);
+  const removed = request === 'off' ? [] : entries.flatMap((entry) => removedMachineFor(rack, entry) ?? []);
   return {
     view,
     async ensureReady() {
-      const bootsFromNetwork = wish !== 'off' && entries.some(({ name }) => !rack.memory.installOf(name).wasStarted);
+      const bootsFromNetwork = request !== 'off' && entries.some(({ name }) => !rack.memory.installOf(name).wasStarted);
       if (bootsFromNetwork && !rack.options.readOnly) await rack.bootServer.tryStart();
       return undefined;
     },
-    async ask() {
+    async approve() {
       for (const one of removed)
         rack.options.emit({ type: 'plan.doubted', reason: `${one.name}: ${describeRemoval(one)}` });
       const names = unverifiable.map(({ entry }) => entry.name);
       if (names.length > 0) return requestApproval(view, names, approval, 'cuts the power to');
-      return wish === 'on' && removed.length === 0 ? 'nobody' : requestApproval(view, [], approval);
+      return request === 'on' && removed.length === 0 ? 'nobody' : requestApproval(view, [], approval);
     },
     assumed: undefined,
     plan: planNow,
-    done: `${entries.map(({ name }) => name).join(', ')}: ${wish === 'off' ? 'off' : 'on'}`,
-    ...(wish !== 'off' && rack.memory.hasCluster() && mayHaveVolumes(spec) && { next: 'rackwright status' }),
+    done: `${entries.map(({ name }) => name).join(', ')}: ${request === 'off' ? 'off' : 'on'}`,
+    ...(request !== 'off' && rack.memory.hasCluster() && mayHaveVolumes(spec) && { next: 'rackwright status' }),
   };
 }
 
 interface PowerPlan {
   readonly switched: readonly Switched[];
   readonly members: readonly Member[];
-  readonly wish: PowerRequest;
+  readonly request: PowerRequest;
   readonly isKubeReachable: boolean;
 }
 
 /** Builds the power plan. Cluster members go down one at a time, each only while the others can do without it. */
 function planPower(
   rack: OpenRack,
-  { switched, members, wish, isKubeReachable }: PowerPlan,
+  { switched, members, request, isKubeReachable }: PowerPlan,
   policy: Pick<DisruptionPolicy, 'offlineBecause'>,
 ): Plan {
   const { clock } = rack.ports;
@@ -102,7 +102,7 @@ function planPower(
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
     // A machine that is not installed has nothing to boot from its disk.
     const fromNetwork = rack.memory.installOf(entry.name).wasStarted ? undefined : { emit };
-    if (wish === 'on') return [powerOnStep({ entry, power, after: [], clock, fromNetwork })];
+    if (request === 'on') return [powerOnStep({ entry, power, after: [], clock, fromNetwork })];
     const member = members.find((one) => one.entry === entry);
     const off = powerOffStep({
       ...{ name: entry.name, power, clock },
@@ -111,7 +111,7 @@ function planPower(
       ...(member === undefined ? {} : memberGates(rack, member, { isKubeReachable }, policy)),
     });
     const on =
-      wish === 'cycle'
+      request === 'cycle'
         ? [powerOnStep({ entry, power, after: [off.id], clock, waitsBeforePowerOn: true, fromNetwork })]
         : [];
     // A machine that was unreachable may be out of service, and then gets no LINSTOR satellite until `recover` runs.

@@ -136,7 +136,7 @@ const cases: readonly (readonly [string, Partial<RecoveryFacts>, readonly string
   ],
   [
     'a restore has bootstrapped a machine, whose data is new',
-    { machines: machines({ etcd: noResponse }, off, off), restore: 'told' },
+    { machines: machines({ etcd: noResponse }, off, off), restore: 'bootstrap-requested' },
     ['restore-unfinished'],
   ],
   [
@@ -178,7 +178,7 @@ describe('findCases', () => {
   it("returns the requested case, but puts a control plane's time sync before a restore", () => {
     const kinds = (change: Partial<RecoveryFacts>, kind: string) =>
       findCases({ ...healthyCluster, ...change }, kind).map(({ row }) => row.kind);
-    expect(kinds({ ...dead({}), restore: 'lives' }, 'worker-dead')).toEqual(['worker-dead']);
+    expect(kinds({ ...dead({}), restore: 'etcd-running' }, 'worker-dead')).toEqual(['worker-dead']);
     expect(kinds({ machines: machines({ etcd: leaderless(1) }, timeless, off) }, 'quorum-lost')[0]).toBe('clock-wrong');
     expect(() => kinds({}, 'dead')).toThrow(mentions('--case dead'));
   });

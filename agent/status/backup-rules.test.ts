@@ -37,7 +37,7 @@ it('reports a failed upload until a later one succeeds', async () => {
   const { ports, troubles: problemsOf } = computer();
   const backup = { path: '/backups/a', from: { isHealthy: false } } as never;
   const settle = (openBucket: () => Promise<undefined>) =>
-    uploadAndPrune({ ...place, backup, keep: {}, bucketRetention: {}, openBucket, tell: () => undefined }, ports);
+    uploadAndPrune({ ...place, backup, keep: {}, bucketRetention: {}, openBucket, report: () => undefined }, ports);
   await expect(settle(fail('the key is refused'))).rejects.toThrow('refused');
   expect(await problemsOf()).toEqual([expect.stringMatching(/^backup-copy-failed .*the key is refused/)]);
   await settle(async () => undefined);

@@ -55,7 +55,7 @@ it.each([[['n1', 'n2']], [['n1', 'n2', 'n3']]])(
           if (!copies.written.every(isRetained)) seen.endangered += 1;
           // The gate may start at any sample and runs until it has a verdict.
           const since = samples.findLastIndex(
-            (_, at) => evaluateNodeDowntime(samples.slice(at), gone).kind !== 'look-on',
+            (_, at) => evaluateNodeDowntime(samples.slice(at), gone).kind !== 'poll-again',
           );
           if (since < 0 || evaluateNodeDowntime(samples.slice(since), gone).kind !== 'free') continue;
           seen.free += 1;

@@ -61,7 +61,7 @@ export async function checkUpgrade(
   const rack = facts.reduce(observe, emptyRack);
   const pool = rackPool(spec, secrets);
   const read = readTalos(secrets, { pool, known: facts });
-  const [findNow, limit] = [machineFinder({ spec, rack: () => rack, look: read }), pLimit(queryLimit)];
+  const [findNow, limit] = [machineFinder({ spec, rack: () => rack, inspect: read }), pLimit(queryLimit)];
   const find: FindMachine = (entry, signal) => limit(findNow, entry, signal);
   const cache = new ReadCache(ports.clock);
   const fallback = temporaryKubeconfig(spec, secrets, ports);

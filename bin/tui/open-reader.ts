@@ -15,7 +15,7 @@ export async function openReader(world: World): Promise<Reader> {
   if (thread === undefined) return { read: (question) => readPart(question, world), close: async () => undefined };
   return {
     read: (question) =>
-      thread.ask(question).then(
+      thread.request(question).then(
         (reading) => reading as Reading<unknown>,
         (thrown: unknown) => ({ problem: faultFrom(thrown).message }),
       ),

@@ -13,12 +13,12 @@ it('keeps the last value and reports the error when the reader thread dies, unti
     return answer();
   };
   const world = Object.assign(new CliWorld(), {
-    openThread: async () => ({ ask: query, close: async () => undefined }),
+    openThread: async () => ({ request: query, close: async () => undefined }),
   });
   const poller = new RackPoller(world, await openReader(world), { interfaces: [], isReadOnly: true }, () => undefined);
   const poll = async () => {
     poller.invalidateAll();
-    poller.look({ page: 'storage' });
+    poller.follow({ page: 'storage' });
     await setImmediate();
     return poller.facts.storage;
   };

@@ -65,7 +65,7 @@ export class RackPoller {
   }
 
   /** Starts a refresh of each part that this page shows and that is due. */
-  look({ page, machine }: Pick<PageState, 'page' | 'machine'>): void {
+  follow({ page, machine }: Pick<PageState, 'page' | 'machine'>): void {
     if (machine !== this.#kernel?.machine) this.#followKernel(machine);
     const shown = partsByPage[page] ?? [];
     for (const part of new Set<DataPart>([...shown, 'checks'])) {

@@ -74,7 +74,7 @@ export async function showTui({ chosen, page, isReadOnly }: TuiOptions, world: W
       const pressed = pressKey(browser, key, {
         facts: poller.facts,
         now: now(),
-        look: style,
+        style,
         rowsOnPage: terminal.rowsOnPage(),
       });
       browser = pressed.browser;
@@ -102,7 +102,7 @@ export async function showTui({ chosen, page, isReadOnly }: TuiOptions, world: W
   let rest = maxFrameInterval;
   try {
     while (!quit.signal.aborted) {
-      poller.look(browser.place);
+      poller.follow(browser.place);
       pause = new AbortController();
       if (isDirty || clock.monotonic() - drawnAt >= maxFrameInterval) {
         isDirty = false;

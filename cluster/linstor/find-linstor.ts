@@ -8,7 +8,7 @@ import { requiresTls, throughController } from './tls/through-controller.ts';
 /** The REST API of the LINSTOR controller, reached through the Kubernetes API. */
 export interface Linstor {
   /** Sends a GET. Throws `kube/linstor-unreadable` if the response does not match the schema. */
-  ask<Schema extends z.ZodType>(path: string, schema: Schema): Promise<z.infer<Schema>>;
+  get<Schema extends z.ZodType>(path: string, schema: Schema): Promise<z.infer<Schema>>;
   /**
    * Sends a change, which can take a minute on slow machines. Fault `kube/linstor-refused`. Success proves nothing:
    * verify with a read.
@@ -80,7 +80,7 @@ export async function findLinstor(kube: KubeClient, signal?: AbortSignal): Promi
     return response.filter(({ ret_code }) => ret_code < 0).map(describeResult);
   };
   return {
-    ask: async (path, schema) =>
+    get: async (path, schema) =>
       read(path, schema, await transport.getFromService({ ...controller, namespace, path }, signal)),
     send: async ({ method, path, body }) => {
       await request(method, path, body);

@@ -31,13 +31,13 @@ export async function readNodeDisks(
   const linstor = await findLinstor(kube, signal);
   if (linstor === undefined) return undefined;
   const { nodes, pools } = storageReading({
-    nodes: await linstor.ask('/v1/nodes', nodesResponse),
-    pools: await linstor.ask('/v1/view/storage-pools', poolsResponse),
+    nodes: await linstor.get('/v1/nodes', nodesResponse),
+    pools: await linstor.get('/v1/view/storage-pools', poolsResponse),
     resources: [],
   });
   const isOnline = nodes.some(({ name, connection }) => name === node && connection === 'ONLINE');
   if (!isOnline) return { nodes, pools, free: [] };
-  const free = await linstor.ask(`/v1/physical-storage/${node}`, freeDisksResponse);
+  const free = await linstor.get(`/v1/physical-storage/${node}`, freeDisksResponse);
   return {
     nodes,
     pools,

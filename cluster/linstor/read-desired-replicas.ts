@@ -31,12 +31,12 @@ export async function readDesiredReplicas(
   const linstor = await findLinstor(kube, signal);
   if (linstor === undefined) return desired;
   const zones = new Map(
-    (await linstor.ask('/v1/nodes', nodes)).flatMap(({ name, props }) =>
+    (await linstor.get('/v1/nodes', nodes)).flatMap(({ name, props }) =>
       props[zone] === undefined ? [] : [[name, props[zone]] as const],
     ),
   );
-  const resourceGroups = (await linstor.ask('/v1/resource-groups', groups)).filter(({ name }) => name !== 'DfltRscGrp');
-  for (const { name, resource_group_name: group } of await linstor.ask('/v1/resource-definitions', definitions)) {
+  const resourceGroups = (await linstor.get('/v1/resource-groups', groups)).filter(({ name }) => name !== 'DfltRscGrp');
+  for (const { name, resource_group_name: group } of await linstor.get('/v1/resource-definitions', definitions)) {
     const filter = resourceGroups.find((one) => one.name === group)?.select_filter;
     if (filter?.place_count === undefined) continue;
     const rules = Object.entries(filter).filter(

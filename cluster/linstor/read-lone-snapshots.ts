@@ -14,7 +14,7 @@ export async function readLoneSnapshots(
   node: string,
   signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  const all = (await (await findLinstor(kube, signal))?.ask('/v1/view/snapshots', snapshots)) ?? [];
+  const all = (await (await findLinstor(kube, signal))?.get('/v1/view/snapshots', snapshots)) ?? [];
   return (
     all
       // A snapshot that was deleted while the node was offline remains only there, pending deletion.

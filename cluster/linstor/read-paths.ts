@@ -24,8 +24,8 @@ const connections = z.array(
 export async function readPaths(kube: KubeClient, signal?: AbortSignal): Promise<ReplicationPaths> {
   const linstor = await findLinstor(kube, signal);
   const [known = [], pairs = []] = await Promise.all([
-    linstor?.ask('/v1/nodes', nodes),
-    linstor?.ask('/v1/node-connections', connections),
+    linstor?.get('/v1/nodes', nodes),
+    linstor?.get('/v1/node-connections', connections),
   ]);
   const joined = new Set(
     pairs

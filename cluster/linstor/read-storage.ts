@@ -12,9 +12,9 @@ export async function readStorage(kube: KubeClient, signal?: AbortSignal): Promi
   if (linstor === undefined) return undefined;
   // Never use `cached=true`, which returns stale state.
   const [nodes, pools, resources] = await Promise.all([
-    linstor.ask('/v1/nodes', nodesResponse),
-    linstor.ask('/v1/view/storage-pools', poolsResponse),
-    linstor.ask('/v1/view/resources', resourcesResponse),
+    linstor.get('/v1/nodes', nodesResponse),
+    linstor.get('/v1/view/storage-pools', poolsResponse),
+    linstor.get('/v1/view/resources', resourcesResponse),
   ]);
   return storageReading({ nodes, pools, resources });
 }

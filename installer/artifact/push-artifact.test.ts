@@ -6,7 +6,7 @@ import { encodeArtifact } from './encode-artifact.ts';
 import { pushArtifact } from './push-artifact.ts';
 
 const artifact = await encodeArtifact(new Map([['a.yaml', Buffer.from('a')]]));
-const wish = {
+const target = {
   url: 'oci://registry.lab/fleet',
   tag: 'main',
   insecure: false,
@@ -22,7 +22,7 @@ function pushTo({ challenge = 'Basic', location = '/upload', holds = '', options
     const status = calls.push(call) === 1 ? 401 : statuses[call.method];
     return { status, headers: { 'www-authenticate': challenge, location }, body: Readable.from([Buffer.from(holds)]) };
   };
-  return { calls, pushed: pushArtifact(artifact, { ...wish, ...options }, open, new AbortController().signal) };
+  return { calls, pushed: pushArtifact(artifact, { ...target, ...options }, open, new AbortController().signal) };
 }
 
 describe('pushArtifact', () => {

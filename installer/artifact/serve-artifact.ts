@@ -14,8 +14,8 @@ export const serveArtifact = (
     const empty = (status: number) => ({ status, headers: { 'Content-Length': '0' } });
     if (method !== 'GET' && method !== 'HEAD') return empty(405);
     if (path === '/v2/') return empty(200);
-    const [, asked] = /^\/v2\/[^/]+\/(?:manifests|blobs)\/([^/]+)$/.exec(path) ?? [];
-    const part = [manifest, config, layer].find(({ digest }) => digest === asked);
+    const [, requested] = /^\/v2\/[^/]+\/(?:manifests|blobs)\/([^/]+)$/.exec(path) ?? [];
+    const part = [manifest, config, layer].find(({ digest }) => digest === requested);
     if (part === undefined) return empty(404);
     const { mediaType, digest, bytes } = part;
     const headers = {

@@ -81,7 +81,7 @@ export function installDeps(
     },
     talos,
     recordConfig,
-    tell: (reason) => emit({ type: 'plan.doubted', reason }),
+    warn: (reason) => emit({ type: 'plan.doubted', reason }),
     machine: (name) => {
       const entry = spec.machines.find((one) => one.name === name);
       if (entry === undefined) throw new Error(`the rack file has no machine ${name}`);

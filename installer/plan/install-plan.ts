@@ -25,7 +25,7 @@ export interface InstallDeps {
   readonly talos: <T>(entry: MachineSpec, use: (client: TalosClient) => Promise<T>) => Promise<T>;
   readonly recordConfig: RecordConfig;
   /** Shows the operator a warning that does not stop the run. */
-  readonly tell: (remark: string) => void;
+  readonly warn: (remark: string) => void;
   readonly machine: (name: string) => InstallMachine;
   readonly vitals: ReadVitals;
   readonly etcd: Pick<BootstrapEtcd, 'queryEtcd' | 'bootstrap'>;
@@ -79,13 +79,13 @@ export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manif
       spec,
       talos: deps.talos,
       recordConfig: deps.recordConfig,
-      tell: deps.tell,
+      warn: deps.warn,
       after: ['bootstrap-etcd', ...workers.map(({ name }) => installStepId(name))],
     }),
     ...health,
     writeAccessFile({ ...kubeconfig, after: ['bootstrap-etcd'] }),
     checkApi({ kube, after: ['kubeconfig', 'join-etcd'] }),
-    checkEtcd({ ask: (signal) => etcdCluster(controlPlanes, signal), after: ['join-etcd'] }),
+    checkEtcd({ queryEtcd: (signal) => etcdCluster(controlPlanes, signal), after: ['join-etcd'] }),
     checkNodes({ kube, spec, after: ['kubernetes-api', 'etcd-health', ...health.map((step) => step.id)] }),
     ...(spec.cluster.cni === 'none' ? [] : [checkSystemPods({ kube, bootstrapObjects, after: ['nodes'] })]),
     ...handOffPlan({ spec, kube, ...flux, after: [spec.cluster.cni === 'none' ? 'nodes' : 'system-pods'] }),

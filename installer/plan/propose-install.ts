@@ -115,7 +115,7 @@ export async function proposeInstall(
       if (failed.length > 0) throw checksFailed({ failed });
       return undefined;
     },
-    ask: () => approvePlan(view, disks, { memory, approval, settings, clock: ports.clock, emit }),
+    approve: () => approvePlan(view, disks, { memory, approval, settings, clock: ports.clock, emit }),
     assumed: new Map([...disks].map(([name, { id }]) => [name, id])),
     plan: (approved) => planOf(installDeps(open, { approved, planned })),
     done,

@@ -32,7 +32,7 @@ export const addressChecks: readonly MachineCheck[] = [
     evaluate: ({ entry, talos, probes: { clock }, now }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const hint = "Set the machine's clock in its firmware or BMC, or correct the clock of this computer.";
-      if (clock?.kind === 'told') {
+      if (clock?.kind === 'measured') {
         const { aheadOfUs, roundTrip } = clock;
         const message = `Its clock is ${seconds(Math.abs(aheadOfUs))} ${aheadOfUs < 0 ? 'behind' : 'ahead of'} this computer's`;
         if (Math.abs(aheadOfUs) - roundTrip > maxClockSkew)
@@ -55,7 +55,7 @@ export const addressChecks: readonly MachineCheck[] = [
     title: 'it reaches its NTP server and agrees with it',
     evaluate: ({ entry, talos, probes: { clock } }) => {
       if (talos === undefined) return notReachableYet(entry.name);
-      const server = clock?.kind === 'told' ? clock.itsServer : clock;
+      const server = clock?.kind === 'measured' ? clock.itsServer : clock;
       if (server === undefined || 'why' in server)
         return unknown(
           `The offset from its NTP server is unknown: ${server?.why ?? 'not probed yet'}.`,

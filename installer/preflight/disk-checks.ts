@@ -189,7 +189,7 @@ export const diskChecks: readonly MachineCheck[] = [
       const { disks } = talos;
       const choice = resolveDisk(entry.disk, disks);
       if (choice.kind !== 'one') return unknown('The install disk is not known.', 'See the install-disk check.');
-      const missing = (entry.storage ?? []).find((wish) => storageDisks([wish], disks).length === 0);
+      const missing = (entry.storage ?? []).find((selector) => storageDisks([selector], disks).length === 0);
       const written = writtenDisks(choice.disk).map(({ name }) => name);
       const others = disks.filter(({ name, transport }) => !written.includes(name) && transport !== undefined);
       const list = others.map(renderDisk).join('; ') || 'no other disk';

@@ -31,7 +31,7 @@ const drbd = { schematic: 'd'.repeat(64), extensions: ['drbd'] };
 const factory = (schematic: TalosSettings['schematic']) => ({ talos: { version: 'v1.13.9', schematic } });
 const built = (...officialExtensions: string[]) => ({ customization: { systemExtensions: { officialExtensions } } });
 const storage = (version: string) => ({ talos: { version, schematic: built('siderolabs/drbd') } });
-const clock = { kind: 'told', aheadOfUs: 0, roundTrip: 4, itsServer: { name: 's', ahead: 0 } } as const;
+const clock = { kind: 'measured', aheadOfUs: 0, roundTrip: 4, itsServer: { name: 's', ahead: 0 } } as const;
 
 const unread = disk('D', { name: 'sdb', path: '/dev/sdb', isUnprobed: true });
 
@@ -325,13 +325,13 @@ const cases: readonly (readonly [string, Status, Change, readonly (string | numb
   [
     'clock',
     'fail',
-    { probes: { clock: { kind: 'untold', why: 'x' } }, talos: { bootMark: '2026-09-11T11:00:00Z' } },
+    { probes: { clock: { kind: 'unknown', why: 'x' } }, talos: { bootMark: '2026-09-11T11:00:00Z' } },
     ['3600.0'],
   ],
-  ['clock', 'unknown', { probes: { clock: { kind: 'untold', why: 'not supported' } } }, ['not supported']],
+  ['clock', 'unknown', { probes: { clock: { kind: 'unknown', why: 'not supported' } } }, ['not supported']],
   ['time-sync', 'pass', {}, ['ntp.example']],
   ['time-sync', 'fail', { probes: { clock: { ...clock, itsServer: { name: 's', ahead: -9000 } } } }, ['9.0']],
-  ['time-sync', 'unknown', { probes: { clock: { kind: 'untold', why: 'no way there' } } }, ['no way there']],
+  ['time-sync', 'unknown', { probes: { clock: { kind: 'unknown', why: 'no way there' } } }, ['no way there']],
 ];
 
 describe('the preflight checks of a machine', () => {

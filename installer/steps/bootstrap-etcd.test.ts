@@ -66,7 +66,7 @@ describe('bootstrapEtcd', () => {
   it('does not repeat the bootstrap within one boot, which would abort the image pull', async () => {
     const told: EtcdView = {
       kind: 'waiting',
-      isTold: true,
+      isBootstrapping: true,
       says: 'pulls registry.k8s.io/etcd:v3.6.12 since 07:49:31Z',
     };
     const past = { uncertain: true, confirmed: false, memory: { machine: 'cp-1' } };
@@ -77,7 +77,7 @@ describe('bootstrapEtcd', () => {
   });
 
   it('does not bootstrap a second cluster when another client has just bootstrapped one', async () => {
-    const told: EtcdView = { kind: 'waiting', isTold: true };
+    const told: EtcdView = { kind: 'waiting', isBootstrapping: true };
     expect(await setUp(waiting, told, waiting).bootstrap.check(never, signal)).toEqual({
       kind: 'blocked',
       reason: mentioning('cp-2', 'cp-1'),

@@ -51,11 +51,11 @@ export function bootstrapEtcd({ controlPlanes, after, queryEtcd, bootstrap }: Bo
       }
       if (other !== undefined)
         return blocked(`etcd on ${chosen.name} is starting; ${other.entry.name} is already a member`);
-      if (own?.isTold === true) return blocked(`etcd on ${chosen.name} is bootstrapping${because(own.says)}`);
+      if (own?.isBootstrapping === true) return blocked(`etcd on ${chosen.name} is bootstrapping${because(own.says)}`);
       for (const { entry, view } of views) {
         if (view.kind === 'unclear') return blocked(`${entry.name}: ${view.reason}`);
         // Another client with the same credentials did this. A second bootstrap would create a second cluster.
-        if (view.kind === 'waiting' && view.isTold === true)
+        if (view.kind === 'waiting' && view.isBootstrapping === true)
           return blocked(`another client has bootstrapped etcd on ${entry.name}; ${chosen.name} is waiting to join`);
       }
       return todo(`etcd on ${chosen.name} is waiting for bootstrap${because(own?.says)}`, {

@@ -56,7 +56,10 @@ describe('checkEtcd', () => {
       client.close();
       server.close();
     };
-    const step = checkEtcd({ ask: (signal) => queryEtcdCluster([entry], (_, use) => use(client), signal), after: [] });
+    const step = checkEtcd({
+      queryEtcd: (signal) => queryEtcdCluster([entry], (_, use) => use(client), signal),
+      after: [],
+    });
     return step.check({ uncertain: false, confirmed: false }, new AbortController().signal);
   }
 

@@ -7,10 +7,10 @@ import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
  * alarm.
  */
 export function checkEtcd({
-  ask,
+  queryEtcd,
   after,
 }: {
-  ask: (signal: AbortSignal) => Promise<EtcdCluster>;
+  queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   after: readonly string[];
 }): Step {
   return {
@@ -19,7 +19,7 @@ export function checkEtcd({
     after,
     timeout: minutes(10),
     async check(_past, signal) {
-      const { problems } = await ask(signal);
+      const { problems } = await queryEtcd(signal);
       return problems.length === 0 ? done : blocked(problems.join('; '));
     },
   };

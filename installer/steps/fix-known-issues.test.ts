@@ -26,7 +26,7 @@ describe('fixKnownIssues', () => {
       spec,
       after: [],
       recordConfig: async (name) => void sent.push(`${name} kept`),
-      tell: (remark) => void reported.push(remark),
+      warn: (remark) => void reported.push(remark),
       talos: (entry: MachineSpec, use) =>
         use({
           cosiGet: async () => ({ spec: configs.get(entry.name) }) as never,
@@ -53,7 +53,7 @@ describe('fixKnownIssues', () => {
       spec,
       after: [],
       recordConfig: async () => undefined,
-      tell: () => undefined,
+      warn: () => undefined,
       talos: (_entry, use) => use(client),
     });
     await expect(step.check(past, signal)).rejects.toMatchObject({ kind: 'environment' });

@@ -19,7 +19,7 @@ export interface FixKnownIssuesOptions {
   readonly recordConfig: RecordConfig;
   readonly talos: <T>(entry: MachineSpec, use: (client: ConfigClient) => Promise<T>) => Promise<T>;
   /** Shows the operator a warning. */
-  readonly tell: (remark: string) => void;
+  readonly warn: (remark: string) => void;
 }
 type ConfigClient = Pick<TalosClient, 'cosiGet' | 'applyConfiguration'>;
 
@@ -27,7 +27,7 @@ type ConfigClient = Pick<TalosClient, 'cosiGet' | 'applyConfiguration'>;
  * Fixes known issues that earlier Rackwright versions left in machine configs. It patches the running config of one
  * machine at a time, without a reboot. A change of etcd's listen addresses takes effect at the next boot.
  */
-export function fixKnownIssues({ spec, after, talos, recordConfig, tell }: FixKnownIssuesOptions): Step {
+export function fixKnownIssues({ spec, after, talos, recordConfig, warn }: FixKnownIssuesOptions): Step {
   const inspect = async (client: ConfigClient, machine: MachineSpec, signal: AbortSignal) => {
     const { machineConfigs } = resourceKinds;
     const found = await client.cosiGet({ ...machineConfigs, id: 'v1alpha1' }, { signal });
@@ -57,7 +57,7 @@ export function fixKnownIssues({ spec, after, talos, recordConfig, tell }: FixKn
           if (mended.length === 0) return;
           await recordConfig(entry.name, { config, running, isPart: true });
           await client.applyConfiguration({ config, mode: 'NO_REBOOT' }, { signal });
-          for (const remark of untilReboot) tell(`${entry.name}: ${remark}; reboot it when convenient.`);
+          for (const remark of untilReboot) warn(`${entry.name}: ${remark}; reboot it when convenient.`);
         });
       }
     },

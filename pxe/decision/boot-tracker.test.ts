@@ -9,7 +9,7 @@ import { httpClient, pxeClient } from './request.fixture.ts';
 
 describe('BootTracker', () => {
   it('records a fact for every request and emits an event only when the decision changes', () => {
-    const { register, events, facts, wish: setIntent } = registerWith({ kind: 'boot', machine: 'node-1' });
+    const { register, events, facts, setIntent } = registerWith({ kind: 'boot', machine: 'node-1' });
     register.decide(pxeClient);
     register.decide(pxeClient);
     setIntent({ kind: 'local-disk', machine: 'node-1' });
@@ -44,7 +44,7 @@ describe('BootTracker', () => {
     const [overTftp] = bootFilesFor(pxeClient);
     const [overHttp] = bootFilesFor(httpClient);
     if (overTftp === undefined || overHttp === undefined) throw new Error('the table lacks x64');
-    const { register, wish: setIntent } = registerWith({ kind: 'boot', machine: 'node-1' });
+    const { register, setIntent } = registerWith({ kind: 'boot', machine: 'node-1' });
     expect(register.isWanted(overTftp)).toBe(false);
     register.decide(pxeClient);
     expect([register.isWanted(overTftp), register.isWanted(overHttp)]).toEqual([true, false]);
@@ -77,5 +77,5 @@ function registerWith(intent: BootIntent) {
   const setIntent = (other: BootIntent) => {
     desired = other;
   };
-  return { register, events, facts, wish: setIntent };
+  return { register, events, facts, setIntent };
 }

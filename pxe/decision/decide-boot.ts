@@ -49,11 +49,11 @@ export type BootDecision =
   | { readonly kind: 'ipxe-script'; readonly machine?: string; readonly file: BootFile; readonly url: string }
   /** The client gets iPXE, which then sends its own request. Served over HTTP if there is a `url`, otherwise TFTP. */
   | { readonly kind: 'network-loader'; readonly machine?: string; readonly file: BootFile; readonly url?: string }
-  /** No offer, so the firmware falls through to the disk; or an offer (`told`) that gets it there sooner. */
+  /** No offer, so the firmware falls through to the disk; or an offer (`advertised`) that gets it there sooner. */
   | {
       readonly kind: 'local-disk';
       readonly machine: string;
-      readonly told?: Advertisement & { readonly file?: BootFile };
+      readonly advertised?: Advertisement & { readonly file?: BootFile };
     }
   /** No offer; the machine needs the operator's attention. */
   | { readonly kind: 'hold'; readonly machine?: string; readonly reason: string };
@@ -117,7 +117,7 @@ function decideDiskBoot(
   const vendorClass = transport === 'http' && client.firmware !== 'ipxe' ? 'HTTPClient' : 'PXEClient';
   const offer = (name: string, file?: BootFile): BootDecision => ({
     ...decision,
-    told: {
+    advertised: {
       bootFile: transport === 'http' ? `${httpOrigin}/${name}` : name,
       vendorClass,
       ...(file === undefined ? {} : { file }),
@@ -150,7 +150,7 @@ function transportOf(client: BootClient): Transport | undefined {
 /** Whether a decision allows downloading this file: the offered file, or one that the offered script refers to. */
 export function allowsFile(decision: BootDecision, file: BootFile): boolean {
   if (decision.kind === 'hold') return false;
-  if (decision.kind === 'local-disk') return decision.told?.file === file;
+  if (decision.kind === 'local-disk') return decision.advertised?.file === file;
   if (decision.file === file) return true;
   const isPart = file.kind === 'linux' || file.kind === 'initrd';
   return decision.kind === 'ipxe-script' && isPart && file.source === decision.file.source;
@@ -176,7 +176,7 @@ export function advertisementOf(decision: BootDecision): Advertisement | undefin
         ? { bootFile: decision.file.name, vendorClass: 'PXEClient' }
         : { bootFile: decision.url, vendorClass: 'HTTPClient' };
     case 'local-disk':
-      return decision.told;
+      return decision.advertised;
     case 'hold':
       return undefined;
   }

@@ -23,7 +23,7 @@ describe('NetbootOnce', () => {
   it('gives an installed machine one network boot, then its disk again', async () => {
     const { once } = await setUp();
     expect(once.intent(installed)).toBe(installed);
-    await once.ask('node-1');
+    await once.request('node-1');
     expect(once.intent(installed)).toEqual(boot);
     expect(once.intent(installed)).toEqual(boot);
     await once.note(served('talos-amd64.efi'), machineAt);
@@ -37,32 +37,32 @@ describe('NetbootOnce', () => {
     ['another machine’s download', served('talos-amd64.efi', { address: '10.0.0.12' })],
   ])('is not consumed by %s', async (_, event) => {
     const { once } = await setUp();
-    await once.ask('node-1');
+    await once.request('node-1');
     await once.note(event, machineAt);
     expect(once.intent(installed)).toEqual(boot);
   });
 
   it('is consumed by the initrd, which iPXE downloads last', async () => {
     const { once } = await setUp();
-    await once.ask('node-1');
+    await once.request('node-1');
     await once.note(served('talos-amd64.initrd'), machineAt);
     expect(once.isRequested('node-1')).toBe(false);
   });
 
   it('persists the request and its use across restarts', async () => {
     const { once, again } = await setUp();
-    await once.ask('node-1');
+    await once.request('node-1');
     expect((await again()).intent(installed)).toEqual(boot);
     await (await again()).note(served('talos-amd64.efi'), machineAt);
     const last = await again();
     expect(last.intent(installed)).toBe(installed);
-    await last.ask('node-1');
+    await last.request('node-1');
     expect(last.intent(installed)).toEqual(boot);
   });
 
   it('does not admit a held machine', async () => {
     const { once } = await setUp();
-    await once.ask('node-1');
+    await once.request('node-1');
     const held: BootIntent = { kind: 'hold', machine: 'node-1', reason: 'two entries mean it' };
     expect(once.intent(held)).toBe(held);
   });

@@ -30,7 +30,7 @@ export class NetbootOnce {
   }
 
   /** Requests a network boot and resolves once that is journaled. Idempotent. */
-  async ask(machine: string): Promise<void> {
+  async request(machine: string): Promise<void> {
     this.#served.delete(machine);
     if (!this.isRequested(machine)) await this.#journal.append({ type: 'netboot.asked', machine });
   }

@@ -7,10 +7,10 @@ export function loaderNames(
 ): readonly string[] {
   const { architectures, firmware } = of;
   const rows = bootFiles.filter(
-    ({ kind, source, firmware: asks }) =>
+    ({ kind, source, firmware: requested }) =>
       kind === 'network-loader' &&
       (architectures === undefined || (source !== undefined && architectures.includes(source))) &&
-      (firmware === undefined || asks.startsWith(`${firmware}-`)),
+      (firmware === undefined || requested.startsWith(`${firmware}-`)),
   );
   return [...new Set(rows.map(({ name }) => name))];
 }

@@ -8,7 +8,7 @@ const content = Uint8Array.from({ length: 1000 }, (_, at) => at);
 
 describe('handleHttp', () => {
   it('returns size and type for HEAD and the content for GET', async () => {
-    const { ask: sendRequest, files } = server();
+    const { sendRequest, files } = server();
     const headers = {
       'Content-Type': 'application/efi',
       'Accept-Ranges': 'bytes',
@@ -27,7 +27,7 @@ describe('handleHttp', () => {
     [1000, true],
     [10, false],
   ])('reports a transfer of %i bytes as complete: %s', async (bytes, complete) => {
-    const { ask: sendRequest, files, events } = server();
+    const { sendRequest, files, events } = server();
     (await sendRequest('GET', '/talos-amd64.efi')).onFinished?.(bytes);
     const about = { address: '10.0.0.9', file: 'talos-amd64.efi', protocol: 'http' };
     expect(events).toEqual([
@@ -49,7 +49,7 @@ describe('handleHttp', () => {
     ['bytes=-1', 999, 1000],
     ['bytes=990-5000', 990, 1000],
   ])('serves the range %s with Content-Range', async (range, start, end) => {
-    const { ask: sendRequest, events } = server();
+    const { sendRequest, events } = server();
     const response = await sendRequest('GET', '/talos-amd64.efi', { range });
     expect(response).toMatchObject({
       status: 206,
@@ -61,7 +61,7 @@ describe('handleHttp', () => {
   });
 
   it('returns the file size for an unsatisfiable range', async () => {
-    const { ask: sendRequest, files } = server();
+    const { sendRequest, files } = server();
     expect(await sendRequest('GET', '/talos-amd64.efi', { range: 'bytes=1000-' })).toEqual({
       status: 416,
       headers: { 'Content-Range': 'bytes */1000', 'Content-Length': '0' },
@@ -79,11 +79,11 @@ describe('handleHttp', () => {
     [{ range: 'bytes=1-2,4-5' }, 200],
     [{ range: 'lines=1-2' }, 200],
   ])('answers %j with %i, so that a download resumes only in the same file', async (headers, status) => {
-    expect((await server().ask('GET', '/talos-amd64.efi', headers)).status).toBe(status);
+    expect((await server().sendRequest('GET', '/talos-amd64.efi', headers)).status).toBe(status);
   });
 
   it('uses different content types for scripts and executables', async () => {
-    const { ask: sendRequest } = server();
+    const { sendRequest } = server();
     expect((await sendRequest('HEAD', '/talos-amd64.ipxe')).headers['Content-Type']).toBe('text/plain; charset=utf-8');
     expect((await sendRequest('HEAD', '/talos-amd64.linux')).headers['Content-Type']).toBe('application/octet-stream');
   });
@@ -91,25 +91,25 @@ describe('handleHttp', () => {
   it.each(['/', '', 'talos-amd64.efi', '//talos-amd64.efi', '/talos-amd64.efi?x', '/srv/uki', '/../talos-amd64.efi'])(
     'returns 404 for %j',
     async (path) => {
-      expect(await server().ask('GET', path)).toEqual({ status: 404, headers: { 'Content-Length': '0' } });
+      expect(await server().sendRequest('GET', path)).toEqual({ status: 404, headers: { 'Content-Length': '0' } });
     },
   );
 
   it('rejects uploads', async () => {
-    expect(await server().ask('PUT', '/talos-amd64.efi')).toMatchObject({
+    expect(await server().sendRequest('PUT', '/talos-amd64.efi')).toMatchObject({
       status: 405,
       headers: { Allow: 'GET, HEAD' },
     });
   });
 
   it('returns 404 when the file has been removed', async () => {
-    const { ask: sendRequest, files } = server();
+    const { sendRequest, files } = server();
     files.contents.clear();
     expect((await sendRequest('GET', '/talos-amd64.efi')).status).toBe(404);
   });
 
   it('returns 500 and reports the reason when the file cannot be read', async () => {
-    const { ask: sendRequest, files, events } = server();
+    const { sendRequest, files, events } = server();
     files.open = () => Promise.reject(new Error('Input/output error'));
     expect((await sendRequest('GET', '/talos-amd64.efi')).status).toBe(500);
     expect(events).toMatchObject([
@@ -129,5 +129,5 @@ function server() {
       { method, path, remoteAddress: '10.0.0.9', headers },
       { files, clock: new FakeClock(), emit: (event) => events.push(event), pathOf },
     );
-  return { ask: sendRequest, files, events };
+  return { sendRequest, files, events };
 }

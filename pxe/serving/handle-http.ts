@@ -57,13 +57,13 @@ export async function handleHttp(request: HttpRequest, options: HttpHandlerOptio
 
 /** Evaluates conditional and range headers (RFC 9110 sections 13 and 14) into a status, headers and byte range. */
 function prepareResponse(
-  { headers: asked }: HttpRequest,
+  { headers: requested }: HttpRequest,
   { sizeBytes, revision }: ReadableFile,
   contentType: string,
 ): { readonly head: HttpResponse; readonly start: number; readonly end: number } {
   const tag = revision === undefined ? undefined : `"${revision}"`;
   const matchesEtag = (name: string) => {
-    const tags = textOf(asked[name]);
+    const tags = textOf(requested[name]);
     return tags === undefined || tags === '*' || tags.split(',').some((one) => one.trim() === tag);
   };
   const common = {
@@ -72,7 +72,7 @@ function prepareResponse(
     ...(tag === undefined ? {} : { ETag: tag }),
   };
   if (!matchesEtag('if-match')) return { head: withoutBody(412), start: 0, end: 0 };
-  const range = matchesEtag('if-range') ? parseRange(textOf(asked['range']), sizeBytes) : undefined;
+  const range = matchesEtag('if-range') ? parseRange(textOf(requested['range']), sizeBytes) : undefined;
   if (range === 'unsatisfiable') {
     return { head: withoutBody(416, { 'Content-Range': `bytes */${sizeBytes}` }), start: 0, end: 0 };
   }

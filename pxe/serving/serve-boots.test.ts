@@ -70,8 +70,8 @@ describe('serveBoots', () => {
   it.each<BootIntent>([
     { kind: 'local-disk', machine: 'node-1' },
     { kind: 'hold', reason: 'not in the rack file' },
-  ])('serves nothing over DHCP, TFTP or HTTP for the intent $kind', async (wish) => {
-    intent = wish;
+  ])('serves nothing over DHCP, TFTP or HTTP for the intent $kind', async (wanted) => {
+    intent = wanted;
     network.deliver(ovmfPxeDiscover, unconfiguredClient, broadcast);
     network.deliver(ovmfHttpDiscover, unconfiguredClient, broadcast);
     expect(network.sent).toEqual([]);

@@ -50,7 +50,7 @@ describe('cluster lock', () => {
     const reported: string[] = [];
     const on = (name: string) => ({
       processes: { own: async () => name, hasEnded: async (other: string) => ended.has(other) },
-      tell: (reason: string) => reported.push(reason),
+      warn: (reason: string) => reported.push(reason),
     });
     const dead = claimOf('the dead one', clock, on('dead'));
     await applyStep(dead.step);

@@ -55,7 +55,7 @@ export function clusterLock({
   clock,
   own,
   processes,
-  tell = () => undefined,
+  warn = () => undefined,
 }: {
   readonly kube: UseKube;
   readonly clock: Clock;
@@ -63,7 +63,7 @@ export function clusterLock({
   readonly own: string;
   readonly processes?: Processes | undefined;
   /** Called with a warning when the lock is taken over from another holder. */
-  readonly tell?: (reason: string) => void;
+  readonly warn?: (reason: string) => void;
 }): ClusterLock {
   const ended = new AbortController();
   let renewing: Promise<void> | undefined;
@@ -133,7 +133,7 @@ export function clusterLock({
       async apply(found, signal) {
         await write(found, await buildLease(), signal);
         const { holderIdentity: by } = found?.spec ?? {};
-        if (by !== undefined) tell(`${by} exited without releasing the cluster lock; this run has taken it over.`);
+        if (by !== undefined) warn(`${by} exited without releasing the cluster lock; this run has taken it over.`);
         renewing ??= renew();
       },
     }),

@@ -201,7 +201,7 @@ const cluster = (...states: string[]): EtcdCluster => ({
     hostname: `cp-${index + 1}`,
     isLearner: state === 'learner',
     isHealthy: state !== 'dead',
-    isTold: true,
+    isResponding: true,
   })),
   problems: [],
   doubts: [],

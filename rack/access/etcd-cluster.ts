@@ -22,7 +22,7 @@ export interface EtcdClusterMember {
   /** The member with this id responds, has a leader and reports no error. */
   readonly isHealthy: boolean;
   /** The machine itself confirmed that it is this member. */
-  readonly isTold: boolean;
+  readonly isResponding: boolean;
 }
 
 export type UseEtcdClient = <T>(entry: MachineSpec, use: (client: EtcdClient) => Promise<T>) => Promise<T>;
@@ -140,7 +140,7 @@ function describe(views: readonly View[], known: readonly MachineSpec[]): EtcdCl
       hostname: nameOf(member),
       isLearner: member.isLearner,
       isHealthy: viewOf(member)?.problems.length === 0,
-      isTold: viewOf(member) !== undefined,
+      isResponding: viewOf(member) !== undefined,
     })),
     problems: [
       ...views.filter(isMember).flatMap(({ problems }) => problems),

@@ -70,7 +70,7 @@ describe('readEtcdState', () => {
     const image = mentions('registry.k8s.io/etcd:v3.6.12', 'connection reset by peer');
     expect(await readEtcdState(machine('Preparing', [''], [], ['Running pre state']), signal)).toEqual({
       kind: 'waiting',
-      isTold: true,
+      isBootstrapping: true,
       says: expect.stringMatching(image) as string,
     });
     const idle = {
@@ -79,7 +79,7 @@ describe('readEtcdState', () => {
         yield Buffer.from('[talos] service[etcd](Preparing): Running pre state\n');
       },
     };
-    expect(await readEtcdState(idle, signal)).toEqual({ kind: 'waiting', isTold: false });
+    expect(await readEtcdState(idle, signal)).toEqual({ kind: 'waiting', isBootstrapping: false });
     const failed = machine('Failed', [''], [], ['Failed to run pre stage: no image']);
     expect(await readEtcdState(failed, signal)).toEqual({
       kind: 'waiting',

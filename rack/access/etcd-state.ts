@@ -4,10 +4,10 @@ import { describePull, isBootstrapRequested, type TalosClient } from '../../talo
 /** The state of etcd on one control plane. */
 export type EtcdView =
   /**
-   * etcd has no data. `isTold`: bootstrap was requested and is in progress; requesting it again would abort that.
+   * etcd has no data. `isBootstrapping`: bootstrap was requested and is in progress; requesting it again would abort that.
    * `says`: what is delaying it, if known.
    */
-  | { readonly kind: 'waiting'; readonly isTold?: boolean; readonly says?: string }
+  | { readonly kind: 'waiting'; readonly isBootstrapping?: boolean; readonly says?: string }
   | { readonly kind: 'member'; readonly members: readonly EtcdMember[] }
   /** The state cannot be determined yet. */
   | { readonly kind: 'unclear'; readonly reason: string };
@@ -35,8 +35,8 @@ export async function readEtcdState(
     const data = await findEtcdData(client, signal);
     if (data === 'none') {
       const says = await describePull(client, 'etcd', { signal });
-      const isTold = await isBootstrapRequested(client, { signal });
-      return { kind: 'waiting', isTold, ...(says === undefined ? {} : { says }) };
+      const isBootstrapping = await isBootstrapRequested(client, { signal });
+      return { kind: 'waiting', isBootstrapping, ...(says === undefined ? {} : { says }) };
     }
     const reason = data === 'some' ? 'and has a data directory' : `and its data directory cannot be read: ${data.why}`;
     return { kind: 'unclear', reason: `etcd is Preparing ${reason}` };

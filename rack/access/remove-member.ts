@@ -3,10 +3,10 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { ClusterAccess } from './cluster-access.ts';
 import { queryAny } from './query-any.ts';
 
-const etcdUnreachable = defineFault<{ asked: string }>('agent/etcd-out-of-reach', {
+const etcdUnreachable = defineFault<{ via: string }>('agent/etcd-out-of-reach', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ asked }) => `Talos on ${asked} cannot reach the etcd members, so it cannot remove one`,
+  title: ({ via }) => `Talos on ${via} cannot reach the etcd members, so it cannot remove one`,
   state: () => 'etcd membership is unchanged, and no disk was written.',
   remedy: () =>
     'While the Kubernetes API is down, a machine that has rebooted since looks for etcd only at the VIP, where cluster.etcd.advertisedSubnets stops etcd from listening. Restore the API, or remove that setting (rackwright up does so if an earlier version wrote it) and reboot the control planes one at a time while etcd is healthy. Then run the same command again.',
@@ -34,6 +34,6 @@ export async function removeMember(
     });
   await queryAny(by, query).catch((thrown: unknown) => {
     if (faults.length === 0 || signal.aborted || !faults.every(isEtcdUnreachable)) throw thrown;
-    throw etcdUnreachable({ asked: by.map(({ name }) => name).join(', ') }, { cause: thrown });
+    throw etcdUnreachable({ via: by.map(({ name }) => name).join(', ') }, { cause: thrown });
   });
 }

@@ -38,7 +38,7 @@ async function run(answer: (about: string) => GateVerdict, isDone: readonly stri
     return answer(`${name} ${machine}`);
   };
   const signals = { pause: never, stop: never };
-  const hooked = overrideGates(addHooks(plan, all, { ask: evaluate, clock }), overrides);
+  const hooked = overrideGates(addHooks(plan, all, { call: evaluate, clock }), overrides);
   const { failed } = await runPlan({
     plan: hooked,
     journal,

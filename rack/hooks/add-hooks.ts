@@ -26,7 +26,7 @@ export type CallHook = (hook: Hook, machine: string | undefined, signal: AbortSi
 export function addHooks(
   plan: Plan,
   hooks: readonly Hook[],
-  { ask: evaluate, clock }: { readonly ask: CallHook; readonly clock: Pick<Clock, 'monotonic'> },
+  { call: evaluate, clock }: { readonly call: CallHook; readonly clock: Pick<Clock, 'monotonic'> },
 ): Plan {
   if (hooks.length === 0 || plan.length === 0) return plan;
   const at = (when: Hook['when']) => hooks.filter((hook) => hook.when === when);

@@ -9,7 +9,7 @@ export function withHooks(plan: Plan, { options, ports, run }: Pick<OpenRack, 'o
   const { name: rack, hooks = [] } = rackFile.spec;
   return addHooks(plan, hooks, {
     clock: ports.clock,
-    ask: (hook, machine, signal) =>
+    call: (hook, machine, signal) =>
       callHook(
         hook,
         { hook: hook.name, when: hook.when, rack, run, ...(machine === undefined ? {} : { machine }) },

@@ -13,11 +13,11 @@ it('tracks a restore from bootstrap until the controllers are released, and star
   };
   // It had no data, so its step never started.
   expect(await stageAfter('step.confirmed', wipeEtcdStepId('cp-1'))).toBeUndefined();
-  expect(await stageAfter('step.started', restoreStepId)).toBe('told');
+  expect(await stageAfter('step.started', restoreStepId)).toBe('bootstrap-requested');
   expect(restore.startedOn()).toBe('cp-1');
-  expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
+  expect(await stageAfter('step.confirmed', restoreStepId)).toBe('etcd-running');
   expect(await stageAfter('step.confirmed', releaseStepId)).toBeUndefined();
   await restore.begin('again');
   expect([restore.stage(), journal.pastOf(wipeEtcdStepId('cp-1')).confirmed]).toEqual([undefined, false]);
-  expect(await stageAfter('step.confirmed', restoreStepId)).toBe('lives');
+  expect(await stageAfter('step.confirmed', restoreStepId)).toBe('etcd-running');
 });

@@ -14,12 +14,12 @@ export const releaseStepId = 'release-controllers';
 /** The journalled progress of a restore, which destroys the etcd data that would otherwise show it. */
 export interface EtcdRestore {
   /**
-   * - `told`: a machine was told to bootstrap from the backup, so any etcd data on control planes is new.
-   * - `lives`: the restored etcd was seen running, and the controllers are not released yet.
+   * - `bootstrap-requested`: a machine was requested to bootstrap from the backup, so any etcd data on control planes is new.
+   * - `etcd-running`: the restored etcd was seen running, and the controllers are not released yet.
    * Before these stages, a restore starts from scratch and needs a new confirmation.
    */
-  readonly stage: () => 'told' | 'lives' | undefined;
-  /** In the stage `told`: the machine that bootstraps from the backup. */
+  readonly stage: () => 'bootstrap-requested' | 'etcd-running' | undefined;
+  /** In the stage `bootstrap-requested`: the machine that bootstraps from the backup. */
   readonly startedOn: () => string | undefined;
   /** Resets the recorded progress, so that a new restore can start. */
   readonly begin: (reason: string) => Promise<void>;
@@ -29,8 +29,8 @@ export function etcdRestore(journal: Pick<Journal, 'entries' | 'pastOf' | 'appen
   return {
     stage() {
       const { uncertain, confirmed } = journal.pastOf(restoreStepId);
-      if (uncertain) return 'told';
-      return confirmed && !journal.pastOf(releaseStepId).confirmed ? 'lives' : undefined;
+      if (uncertain) return 'bootstrap-requested';
+      return confirmed && !journal.pastOf(releaseStepId).confirmed ? 'etcd-running' : undefined;
     },
     startedOn() {
       const { uncertain, memory } = journal.pastOf(restoreStepId);

@@ -30,7 +30,7 @@ export interface PowerOffOptions<Found = unknown> {
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly gates?: readonly Gate<Found>[];
   /** Reads the input for the gates while the machine is on. */
-  readonly look?: (signal: AbortSignal) => Promise<Found>;
+  readonly inspect?: (signal: AbortSignal) => Promise<Found>;
 }
 
 /** A step that powers a machine off, confirmed by two reads. A graceful shutdown is forced after five minutes. */
@@ -41,7 +41,7 @@ export function powerOffStep<Found>({
   after,
   clock,
   gates = [],
-  look,
+  inspect,
 }: PowerOffOptions<Found>): Step {
   let offSince: Millis | undefined;
   /** The last state read before the power-off request; a machine that is shutting down no longer responds. */
@@ -65,7 +65,7 @@ export function powerOffStep<Found>({
       const retryAfter = requested?.how === 'gently' ? scaleTimeout(shutdownTimeout) : forceOffTimeout;
       if (requested !== undefined && now - requested.at < retryAfter)
         return blocked(requested.how === 'gently' ? 'is shutting down' : 'is powering off');
-      if (requested === undefined) seen = await look?.(signal);
+      if (requested === undefined) seen = await inspect?.(signal);
       return todo(state === 'on' ? 'is on' : 'is changing its power state', { found: seen });
     },
     async apply(_found, signal) {

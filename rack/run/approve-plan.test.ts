@@ -40,11 +40,11 @@ async function desk(flags: Partial<Approval> = {}, answer: 'yes' | 'no' = 'no') 
     if (event.type === 'plan.doubted') reported.push(event.reason);
   };
   const prompts: (readonly string[])[] = [];
-  const prompt: Approval['ask'] = async (_plan, { needsTypedNames }) => {
+  const prompt: Approval['prompt'] = async (_plan, { needsTypedNames }) => {
     prompts.push(needsTypedNames);
     return answer;
   };
-  const approval: Approval = { yes: false, confirm: [], ask: prompt, ...flags };
+  const approval: Approval = { yes: false, confirm: [], prompt, ...flags };
   return {
     approval,
     clock,

@@ -17,7 +17,10 @@ export interface Approval {
   /** Each `--confirm NAME`: a machine whose data may be lost, or the rack name for all of them. */
   readonly confirm: readonly string[];
   /** Prompts the operator, who must type the name of each machine that would lose data. */
-  readonly ask: (plan: PlanView, asked: { readonly needsTypedNames: readonly string[] }) => Promise<'yes' | 'no'>;
+  readonly prompt: (
+    plan: PlanView,
+    confirmation: { readonly needsTypedNames: readonly string[] },
+  ) => Promise<'yes' | 'no'>;
 }
 
 /** How long a disk approval stays valid before its install starts: the day on which the plan was reviewed. */
@@ -51,11 +54,11 @@ export async function requestApproval(
   approval: Approval,
   does?: string,
 ): Promise<'flags' | 'prompt'> {
-  const { yes, confirm, ask } = approval;
+  const { yes, confirm, prompt } = approval;
   const isForAll = does === undefined && confirm.includes(plan.rack);
   const needsTypedNames = isForAll ? [] : losing.filter((name) => !confirm.includes(name));
   if (yes && needsTypedNames.length === 0) return 'flags';
-  if ((await ask(plan, { needsTypedNames })) === 'no') {
+  if ((await prompt(plan, { needsTypedNames })) === 'no') {
     const instead = does === undefined ? plan.rack : (losing[0] ?? '');
     throw notApproved({ losing, instead, does: does ?? 'destroys the data on the disks of' });
   }

@@ -47,7 +47,7 @@ function inspect({ entry = {}, trustedBecause, talos = {}, past = {}, records = 
   const rack = observe(emptyRack, { kind: 'talos', observation });
   const plan: PlanView = { rack: 'lab', digest: 'd', machines: [planned], steps: [] };
   const view = viewProofs(plan, { spec, rack, memory });
-  return { machine: view.machines[0], asks: newCertificates(view, memory) };
+  return { machine: view.machines[0], toApprove: newCertificates(view, memory) };
 }
 
 describe('machine identity verification', () => {
@@ -67,16 +67,19 @@ describe('machine identity verification', () => {
 
 describe('certificates that need approval', () => {
   it('are the unapproved ones, with unverified control planes listed separately', () => {
-    expect(inspect({}).asks).toEqual({ fingerprints: { 'cp-1': 'X' }, changed: [], claimed: ['cp-1'] });
-    expect(inspect({ records: [approval('flags', 'X')] }).asks.fingerprints).toEqual({});
-    expect(inspect({ records: [approval('flags', 'Y')] }).asks).toMatchObject({ changed: ['cp-1'], claimed: ['cp-1'] });
-    expect(inspect({ trustedBecause: 'lab' }).asks.claimed).toEqual([]);
+    expect(inspect({}).toApprove).toEqual({ fingerprints: { 'cp-1': 'X' }, changed: [], claimed: ['cp-1'] });
+    expect(inspect({ records: [approval('flags', 'X')] }).toApprove.fingerprints).toEqual({});
+    expect(inspect({ records: [approval('flags', 'Y')] }).toApprove).toMatchObject({
+      changed: ['cp-1'],
+      claimed: ['cp-1'],
+    });
+    expect(inspect({ trustedBecause: 'lab' }).toApprove.claimed).toEqual([]);
   });
 
   it('include a machine that may not have received its config, and exclude machines that get none', () => {
     const started = { uncertain: true, memory: { bootMark: inMaintenance.bootMark } };
-    expect(inspect({ past: started }).asks.claimed).toEqual(['cp-1']);
-    expect(inspect({ past: { ...started, memory: { bootMark: 'before' } } }).asks.fingerprints).toEqual({});
+    expect(inspect({ past: started }).toApprove.claimed).toEqual(['cp-1']);
+    expect(inspect({ past: { ...started, memory: { bootMark: 'before' } } }).toApprove.fingerprints).toEqual({});
     expect(inspect({ past: { confirmed: true } }).machine).not.toHaveProperty('fingerprint');
   });
 });

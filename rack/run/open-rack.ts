@@ -225,7 +225,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     clock,
     own: `${name} (run ${run})`,
     processes,
-    tell: (reason) => emit({ type: 'plan.doubted', reason }),
+    warn: (reason) => emit({ type: 'plan.doubted', reason }),
   });
   const powerOf = rackPower({ ...options, spec }, ports);
   const consoles = rackConsoles(clock);
@@ -253,7 +253,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     journal,
     memory,
     secrets,
-    watch: { ...watch, look: readCache.machines(watch.look) },
+    watch: { ...watch, inspect: readCache.machines(watch.inspect) },
     pool,
     readCache,
     accessFiles,

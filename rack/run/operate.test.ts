@@ -41,7 +41,7 @@ async function desk(more: Partial<Proposal<string>> = {}, readOnly = false) {
   const proposal: Proposal<string> = {
     view: { rack: 'lab', digest: 'd', machines: [held], steps: [{}] } as unknown as PlanView,
     ensureReady: async () => void reported.push('ready'),
-    ask: async () => (reported.push('asked'), 'prompt'),
+    approve: async () => (reported.push('asked'), 'prompt'),
     assumed: 'a dry run',
     plan: (by) => [step('wipe', by, 'cp-1')],
     done: 'wiped',
@@ -88,8 +88,8 @@ describe('operate', () => {
 
   it('treats Ctrl-C at the prompt as an interrupt and no as a refusal', async () => {
     const no = () => Promise.reject(refused({ what: 'the operator' }));
-    await expect((await desk({ ask: no })).run()).rejects.toMatchObject({ code: 'test/operate-refused' });
-    const { run, pause } = await desk({ ask: () => (pause.abort(), no()) });
+    await expect((await desk({ approve: no })).run()).rejects.toMatchObject({ code: 'test/operate-refused' });
+    const { run, pause } = await desk({ approve: () => (pause.abort(), no()) });
     expect(await run()).toEqual({ kind: 'interrupted' });
   });
 });

@@ -22,7 +22,7 @@ export interface Proposal<Yes> {
    */
   readonly ensureReady?: () => Promise<RunOutcome | undefined>;
   /** Gets approval from a prompt, the flags or an earlier run. */
-  readonly ask: () => Promise<Yes>;
+  readonly approve: () => Promise<Yes>;
   /** The approval that a dry run assumes. */
   readonly assumed: Yes;
   /** Builds the steps for that approval. */
@@ -54,7 +54,7 @@ export const operate = <Yes>({ propose, ...job }: Operation<Yes>): RackJob => ({
 /** Shows the plan, checks for blockers, prompts and runs it. A dry run checks every step instead of the last two. */
 export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>): Promise<RunOutcome> {
   const { emit, pause, readOnly, gateOverrides = new Map() } = rack.options;
-  const { ensureReady, ask, assumed, done, next } = proposal;
+  const { ensureReady, approve, assumed, done, next } = proposal;
   const view = viewOverrides(proposal.view, gateOverrides);
   const plan = async (yes: Yes) =>
     withPauseAndLockGate(overrideGates(withHooks(await proposal.plan(yes), rack), gateOverrides), rack.orders);
@@ -64,7 +64,7 @@ export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>):
   const early = await ensureReady?.();
   if (early !== undefined) return early;
   if (readOnly) return runDryRun(rack, view, await plan(assumed));
-  const answer = await ask().then(
+  const answer = await approve().then(
     (yes) => ({ yes }),
     (thrown: unknown) => {
       // Ctrl-C at the prompt is an interrupt, not a refusal.

@@ -30,7 +30,7 @@ export async function proposeSteps(
   );
   return {
     view,
-    ask: () => requestApproval(view, losing?.names ?? [], approval, losing?.does),
+    approve: () => requestApproval(view, losing?.names ?? [], approval, losing?.does),
     assumed: 'flags',
     plan: () => plan,
     done,

@@ -74,7 +74,7 @@ export class Sequence {
     this.#events = events;
     this.#name = name;
     this.#actorId = actorId;
-    this.#tell(SequenceAction.START);
+    this.#publish(SequenceAction.START);
   }
 
   /** Runs through these phases and leaves the last one open. */
@@ -89,14 +89,14 @@ export class Sequence {
 
   end(): void {
     this.#tellPhase('STOP');
-    this.#tell(SequenceAction.STOP);
+    this.#publish(SequenceAction.STOP);
   }
 
   fail(error: MessageInitShape<typeof SequenceEventSchema>['error']): void {
-    this.#tell(SequenceAction.STOP, error);
+    this.#publish(SequenceAction.STOP, error);
   }
 
-  #tell(action: SequenceAction, error?: MessageInitShape<typeof SequenceEventSchema>['error']): void {
+  #publish(action: SequenceAction, error?: MessageInitShape<typeof SequenceEventSchema>['error']): void {
     const event = { sequence: this.#name, action, ...(error === undefined ? {} : { error }) };
     this.#events.publish(SequenceEventSchema, event, this.#actorId);
   }

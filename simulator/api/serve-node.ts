@@ -64,7 +64,7 @@ class MethodAdapter {
     const answer = async () => {
       if (this.#node.responseDelay !== undefined) await this.#delay(this.#node.responseDelay, context);
       const route = this.#route(call);
-      if (route.kind === 'one') return this.#message(await this.#ask(route.target, request, context));
+      if (route.kind === 'one') return this.#message(await this.#call(route.target, request, context));
       const all = await Promise.all(route.targets.map((target) => this.#askForMany(target, request, context)));
       return this.#message({ messages: all.flat() });
     };
@@ -122,7 +122,7 @@ class MethodAdapter {
     return handler;
   }
 
-  async #ask(target: Target, request: unknown, context: TalosCall): Promise<object> {
+  async #call(target: Target, request: unknown, context: TalosCall): Promise<object> {
     const answer = (await this.#handlerOf(target, context)(request, context)) as object;
     if (target.gone?.aborted === true) throw connectionLost();
     return answer;
@@ -131,7 +131,7 @@ class MethodAdapter {
   /** Calls one target of a multi-node request and returns its messages or its error. */
   async #askForMany(target: Target, request: unknown, context: TalosCall): Promise<object[]> {
     try {
-      const { messages = [] } = (await this.#ask(target, request, context)) as { messages?: object[] };
+      const { messages = [] } = (await this.#call(target, request, context)) as { messages?: object[] };
       return messages.map((message) => withHostname(target.name, message));
     } catch (reason) {
       return [{ metadata: failureOf(target.name, reason) }];

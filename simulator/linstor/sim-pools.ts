@@ -29,7 +29,7 @@ export class SimPools {
   }
 
   make(machine: RackMachine, body: unknown): ServiceResponse {
-    const [kind = '', asked = ''] = [digText(body, 'provider_kind'), digText(body, 'pool_name')];
+    const [kind = '', requested = ''] = [digText(body, 'provider_kind'), digText(body, 'pool_name')];
     const name = digText(body, 'with_storage_pool', 'name') ?? '';
     const paths = digList(body, 'device_paths');
     const taken = machine.disks.filter(({ hardware }) => paths.includes(hardware.path));
@@ -39,9 +39,12 @@ export class SimPools {
       return recordedResponse('physical-create-on-used-disk', machine.name);
     const isThin = kind === 'LVM_THIN';
     for (const disk of taken)
-      if (kind === 'ZFS') disk.joinZpool(asked, paths.includes('mirror'));
-      else disk.joinGroup(isThin ? `linstor_${asked}` : asked, { thinPool: isThin ? asked : undefined });
-    this.#all = [...this.#all, { machine, name, kind, backing: isThin ? `linstor_${asked}/${asked}` : asked }];
+      if (kind === 'ZFS') disk.joinZpool(requested, paths.includes('mirror'));
+      else disk.joinGroup(isThin ? `linstor_${requested}` : requested, { thinPool: isThin ? requested : undefined });
+    this.#all = [
+      ...this.#all,
+      { machine, name, kind, backing: isThin ? `linstor_${requested}/${requested}` : requested },
+    ];
     return recordedResponse('physical-create-n1', machine.name);
   }
 

@@ -18,7 +18,7 @@ export class SimVolumes {
   /** Nodes whose satellite fails every disk toggle, as it does on a dead disk. */
   readonly failingSatellites = new Set<string>();
   readonly evacuated = new Set<string>();
-  #filling: { readonly volume: string; readonly from: string; readonly to: string; looks: number }[] = [];
+  #filling: { readonly volume: string; readonly from: string; readonly to: string; polls: number }[] = [];
 
   make(volume: string, pool: string, nodes: readonly string[]): void {
     this.copies.set(volume, nodes);
@@ -29,7 +29,7 @@ export class SimVolumes {
   fill(volume: string, to: string): undefined {
     this.withoutDisk.delete(`${volume} ${to}`);
     this.copies.set(volume, [...new Set([...(this.copies.get(volume) ?? []), to])]);
-    this.#filling.push({ volume, from: '', to, looks: 0 });
+    this.#filling.push({ volume, from: '', to, polls: 0 });
   }
 
   /** Adds or removes the disk of a replica. Returns the error of LINSTOR 1.32.3, which never accepts a second request. */
@@ -82,7 +82,7 @@ export class SimVolumes {
       const to = pools.find((one) => !nodes.includes(one));
       if (to === undefined) return false;
       this.copies.set(volume, [...nodes, to]);
-      this.#filling.push({ volume, from, to, looks: 0 });
+      this.#filling.push({ volume, from, to, polls: 0 });
       return true;
     });
   }
@@ -98,8 +98,8 @@ export class SimVolumes {
 
   /** The response to `/v1/view/resources`. Replicas on an offline node have no state. */
   view(isOnline: (node: string) => boolean): object[] {
-    for (const move of this.#filling) if (++move.looks > pollsToSync) this.forget(move.from, move.volume);
-    this.#filling = this.#filling.filter(({ looks }) => looks <= pollsToSync);
+    for (const move of this.#filling) if (++move.polls > pollsToSync) this.forget(move.from, move.volume);
+    this.#filling = this.#filling.filter(({ polls }) => polls <= pollsToSync);
     return [...this.copies].flatMap(([name, nodes]) =>
       nodes.map((node) => {
         const peers = (value: object) =>

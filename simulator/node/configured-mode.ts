@@ -60,18 +60,18 @@ export async function runConfigured(node: TalosNode, config: NodeConfig, power: 
 async function prepare(node: TalosNode, action: PowerAction, power: AbortSignal): Promise<boolean> {
   const { clock, random } = node.host;
   const { sequence, actorId, stage } = action;
-  const told = new Sequence(node.events, sequence, actorId).go(phases.leave);
+  const progress = new Sequence(node.events, sequence, actorId).go(phases.leave);
   node.change({ stage, unmet: [] });
   await clock.sleep(random.around(pace.drain), power);
   if (node.host.strikes('shutdown-hangs')) await aborted(power);
   try {
     await action.prepare?.(power);
-    told.go(phases.left);
+    progress.go(phases.left);
     return true;
   } catch (reason) {
     const message = reason instanceof Error ? reason.message : String(reason);
     node.say(`${sequence} sequence: failed: ${message}`);
-    told.fail({ code: Code.FATAL, message });
+    progress.fail({ code: Code.FATAL, message });
     return false;
   }
 }

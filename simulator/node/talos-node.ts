@@ -76,7 +76,7 @@ export class TalosNode implements NodeView {
   readonly #startedAt: Millis;
   #linkChange = Promise.withResolvers<undefined>();
   #isHeld = false;
-  #told = '';
+  #lastPublished = '';
 
   constructor(host: TalosHost, version: string, bootedEntry: string | undefined) {
     this.host = host;
@@ -176,8 +176,8 @@ export class TalosNode implements NodeView {
     this.resources.show(resourcesOf(this));
     const { stage, unmet } = this;
     const now = JSON.stringify([stage, unmet]);
-    if (now === this.#told) return;
-    this.#told = now;
+    if (now === this.#lastPublished) return;
+    this.#lastPublished = now;
     this.events.publish(MachineStatusEventSchema, {
       stage: MachineStage[stage.toUpperCase().replace(' ', '_') as keyof typeof MachineStage],
       status: { ready: unmet.length === 0, unmetConditions: unmet.map((condition) => ({ ...condition })) },

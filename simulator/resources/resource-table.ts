@@ -63,16 +63,16 @@ export class ResourceTable {
         spec: encodedOf(one, mark),
       });
       this.#resources.set(key, resource);
-      this.#tell(old === undefined ? { kind: 'created', resource } : { kind: 'updated', resource, old });
+      this.#publish(old === undefined ? { kind: 'created', resource } : { kind: 'updated', resource, old });
     }
     for (const [key, resource] of gone) {
       this.#resources.delete(key);
       this.#marks.delete(key);
-      this.#tell({ kind: 'destroyed', resource });
+      this.#publish({ kind: 'destroyed', resource });
     }
   }
 
-  #tell(change: ResourceChange): void {
+  #publish(change: ResourceChange): void {
     for (const listener of this.#listeners) listener(change);
   }
 }

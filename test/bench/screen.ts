@@ -102,7 +102,7 @@ async function costOf(child: ChildProcess): Promise<ScreenCost> {
 /** The minimum of several samples, so that data being read during one does not count as growth. */
 async function heapOf(child: ChildProcess): Promise<number> {
   const samples: number[] = [];
-  for (let look = 0; look < 4; look += 1) {
+  for (let poll = 0; poll < 4; poll += 1) {
     samples.push((await costOf(child)).heapBytes);
     await sleep(400);
   }

@@ -100,11 +100,15 @@ export class StorageRack {
       ...{ journal, ports: { clock }, options: { rackFile: { spec }, emit, ...signals } },
       memory: { installOf: () => ({ wasStarted: true }) },
       cluster: { kube: (use: (kube: KubeClient) => unknown) => use(this.client) },
-      watch: { rack: () => ({ machines: seen }), look: inspect },
+      watch: { rack: () => ({ machines: seen }), inspect },
       orders: { standing: () => ({ locked: new Map() }), now: async () => ({ locked: new Map() }) },
       execute: (plan: Plan) => runPlan({ ...{ plan, journal, clock, emit, pollEvery: seconds(2) }, ...signals }),
     } as unknown as OpenRack;
-    const options = { only: [], approval: { yes: true, confirm, ask: async () => 'no' }, answerTimeout: seconds(300) };
+    const options = {
+      only: [],
+      approval: { yes: true, confirm, prompt: async () => 'no' },
+      answerTimeout: seconds(300),
+    };
     const outcome = await job(options as unknown as StorageApplyOptions)
       .work(rack)
       .catch((thrown: unknown) => ({ kind: 'failed' as const, faults: [faultFrom(thrown)] }));

@@ -88,7 +88,7 @@ describe("an install on a node built from Go's TLS and gRPC and Talos' machinery
       fetchHttp: async () => ({ status: 200, headers: {}, text: '' }),
     };
     const overrides = [parseOverride('network-between=the clock of this test runs fast', ['cp-1'])];
-    const approval: Approval = { yes: true, confirm: [], ask: async () => 'no' };
+    const approval: Approval = { yes: true, confirm: [], prompt: async () => 'no' };
     return runOnRack(options, ports, () =>
       operate({
         steps: async (open) => untilKubeconfig(await unpreparedPlan(open)),

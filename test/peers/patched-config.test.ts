@@ -19,29 +19,29 @@ const notPatchable =
   /^(Kube(Cluster|Network|Prism|APIServerCA|AggregatorCA|ServiceAccount|EtcdEncryption|APIServer)|Etcd|Hostname|Layer2VIP|Unattended|DiscoveryIdentity)/;
 
 describe.each(patchOracles)('Talos $talos', (version) => {
-  let ask: PatchOracle;
+  let oracle: PatchOracle;
   let secrets: TalosSecrets;
   let stock: string;
 
   beforeAll(async () => {
-    ask = await patchOracle(version);
+    oracle = await patchOracle(version);
     secrets = await createSecrets(ports);
     const generator = await configOracle(oracleVersions.find(({ contract }) => contract === version.minor)!);
     const generate = { clusterName: 'rack-1', endpoint: 'https://10.0.0.10:6443', kubernetesVersion: '1.34.1' };
     const { generated } = await generator({ contract: version.minor, secrets: renderSecretsFile(secrets), generate });
     // talosctl adds the install disk, which its generator leaves empty.
-    const { patches } = await ask({
+    const { patches } = await oracle({
       patches: [{ config: generated!.controlplane, patches: [installDisk(generated!.controlplane)], ours: '' }],
     });
     stock = patches[0]!.patched;
   });
 
   const talosErrors = async (configs: readonly string[]) =>
-    (await ask({ configs })).configs.map(({ loadError, errors }) => [loadError, ...errors].join(' ').trim());
+    (await oracle({ configs })).configs.map(({ loadError, errors }) => [loadError, ...errors].join(' ').trim());
 
   /** Lists the cases that Rackwright accepts and Talos rejects, or that work on a stock config and are refused. */
   async function disagreements(cases: readonly (readonly string[])[]) {
-    const onStock = (await ask({ patches: cases.map((patches) => ({ config: stock, patches, ours: '' })) })).patches;
+    const onStock = (await oracle({ patches: cases.map((patches) => ({ config: stock, patches, ours: '' })) })).patches;
     const stockErrors = await talosErrors(onStock.map(({ patched }) => patched));
     const ours = cases.map((patches) => {
       const spec = exampleSpec({

@@ -45,7 +45,7 @@ export interface PageContent {
   /** Headers of the columns that a narrow terminal drops, least important first. */
   readonly spare?: readonly string[];
   /** Header of the page's main column. */
-  readonly told?: string;
+  readonly detailColumn?: string;
   readonly rows: readonly PageRow[];
   /** A warning that the rows are incomplete or stale. */
   readonly caveat?: string | undefined;

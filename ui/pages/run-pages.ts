@@ -17,15 +17,15 @@ const unavailable = {
  * The pages shown in a run's own terminal, below its scrolling output. They are rendered from the run's events only.
  */
 export class RunPages {
-  readonly #look: TerminalStyle;
+  readonly #style: TerminalStyle;
   #browser = startNavigation('run');
 
   constructor(style: TerminalStyle) {
-    this.#look = style;
+    this.#style = style;
   }
 
   press(key: KeyPress, view: RunView, now: Millis, size: ScreenSize): void {
-    const shown = { facts: factsOf(view), now, look: this.#look, rowsOnPage: rowsOnPage(below(size)) };
+    const shown = { facts: factsOf(view), now, style: this.#style, rowsOnPage: rowsOnPage(below(size)) };
     const { browser, deed } = pressKey(this.#browser, key, shown);
     this.#browser =
       deed === undefined
@@ -38,7 +38,7 @@ export class RunPages {
     // The run's final lines already say everything.
     if (view.outcome !== undefined && view.steps.length === 0) return [];
     const browser = isStill ? startNavigation('run') : this.#browser;
-    const rows = renderPage(browser, factsOf(view), { ...below(size), isShort: true, isStill }, now, this.#look);
+    const rows = renderPage(browser, factsOf(view), { ...below(size), isShort: true, isStill }, now, this.#style);
     return isStill ? rows.slice(0, rows.findLastIndex((row) => row.length > 0) + 1) : rows;
   }
 }

@@ -14,7 +14,7 @@ export function openDialogue({ out, input }: Pick<RendererOptions, 'out' | 'inpu
       sink.write(`${wrapText(text, 79, ' '.repeat(line.length - line.trimStart().length)).join('\n')}\n`);
     },
     /** Returns `undefined` on EOF or when `signal` aborts. */
-    ask: async (prompt: string, signal: AbortSignal): Promise<string | undefined> => {
+    readLine: async (prompt: string, signal: AbortSignal): Promise<string | undefined> => {
       await releaseInput(input);
       return promptLine(prompt, { input, sink }, signal);
     },

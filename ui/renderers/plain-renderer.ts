@@ -31,10 +31,10 @@ export function createPlainRenderer(
       if (line !== undefined) (isFault ? faults : lines).write(`${line}\n`);
       view = foldView(view, event);
     },
-    confirmPlan: (plan, asked, signal) => {
+    confirmPlan: (plan, confirmation, signal) => {
       if (view.plan?.digest !== plan.digest) lines.write(`${renderPlan(plan)}\n`);
       // If stdout is redirected, prompt on stderr so that the user sees it.
-      return confirmPlan(plan, asked, { input, sink: out.isTTY === true ? lines : faults }, signal);
+      return confirmPlan(plan, confirmation, { input, sink: out.isTTY === true ? lines : faults }, signal);
     },
     close: async () => {
       isClosed = true;

@@ -88,7 +88,7 @@ export function createTuiRenderer(options: RendererOptions): Renderer {
       view = foldView(view, event);
       isDirty = true;
     },
-    confirmPlan: (plan, asked, signal) =>
+    confirmPlan: (plan, confirmation, signal) =>
       inTurn(async () => {
         const wasShown = view.plan?.digest === plan.digest;
         if (!wasShown) pending.push(...renderPlan(plan).split('\n').map(asLine));
@@ -96,7 +96,7 @@ export function createTuiRenderer(options: RendererOptions): Renderer {
         await screen?.clear();
         screen = undefined;
         if (onInterrupt !== undefined) await releaseInput(input);
-        return confirmPlan(plan, asked, { input, sink }, AbortSignal.any([signal, closing.signal]));
+        return confirmPlan(plan, confirmation, { input, sink }, AbortSignal.any([signal, closing.signal]));
       }),
     close: async () => {
       closing.abort();

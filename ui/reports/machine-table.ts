@@ -53,13 +53,13 @@ const columns: readonly Column[] = [
 /** Renders machines as a table. `isWide` adds the columns that do not fit a small terminal. */
 export function renderMachineTable(
   machines: readonly MachineReport[],
-  { isWide, ...look }: Pick<TerminalStyle, 'isUtf8'> & { readonly isWide: boolean },
+  { isWide, ...style }: Pick<TerminalStyle, 'isUtf8'> & { readonly isWide: boolean },
 ): string[] {
   const shown = columns.filter((column) => isWide || !column.isWide);
   return renderTable(
     shown.map(({ head }) => head),
     machines.map((machine) => shown.map(({ cell }) => cell(machine))),
-    look,
+    style,
   );
 }
 

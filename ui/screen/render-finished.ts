@@ -15,12 +15,12 @@ import type { Segment } from './screen-row.ts';
 export function renderFinished(
   event: StampedEvent,
   before: RunView,
-  { width, ...look }: TerminalStyle & { readonly width: number },
+  { width, ...style }: TerminalStyle & { readonly width: number },
 ): Segment[] {
   const described = describeEvent(event, before);
   if (described === undefined || described.isPassing || isDetail(event, before)) return [];
   const head = `${renderTimeOfDay(event.at)} ${described.word.padEnd(9)}`;
-  const lines = described.lines.map((line) => printable(line, look));
+  const lines = described.lines.map((line) => printable(line, style));
   // A plan is already laid out, and its indentation is meaningful.
   const laidOut =
     event.type === 'plan.proposed' ? lines : lines.flatMap((line) => wrapText(line, width, ' '.repeat(head.length)));

@@ -41,7 +41,7 @@ async function evaluate(
   } as unknown as KubeClient;
   const gate = drbdGate({ name: 'n1', kube: (use) => use(client), clock, offlineBecause });
   const answer = await gate.check({ observation: machineWith(...devices) }, new AbortController().signal);
-  return { answer, looks: polls, seconds: clock.monotonic() / 1000 };
+  return { answer, polls, seconds: clock.monotonic() / 1000 };
 }
 
 const only = (...nodes: string[]) =>
@@ -49,14 +49,11 @@ const only = (...nodes: string[]) =>
 
 describe('drbdGate', () => {
   it('passes after LINSTOR has shown healthy replicas on other nodes for 25 s', async () => {
-    expect(await evaluate([linstorAnswer(healthy)])).toEqual({ answer: { kind: 'pass' }, looks: 6, seconds: 25 });
+    expect(await evaluate([linstorAnswer(healthy)])).toEqual({ answer: { kind: 'pass' }, polls: 6, seconds: 25 });
   });
 
   it('waits as soon as one poll shows a problem', async () => {
-    const { answer, looks: polls } = await evaluate([
-      linstorAnswer(healthy),
-      linstorAnswer('view-resources-disconnected'),
-    ]);
+    const { answer, polls } = await evaluate([linstorAnswer(healthy), linstorAnswer('view-resources-disconnected')]);
     expect(answer).toEqual({
       kind: 'wait',
       reason: expect.stringMatching(/^volume vol1: n1 has not reported/) as string,

@@ -81,7 +81,7 @@ async function pollLinstor(
   { name, clock }: Pick<DrbdGateOptions, 'name' | 'clock'>,
   client: KubeClient,
   signal: AbortSignal,
-): Promise<{ reading: StorageReading; verdict: Exclude<NodeDowntimeVerdict, { kind: 'look-on' }> } | undefined> {
+): Promise<{ reading: StorageReading; verdict: Exclude<NodeDowntimeVerdict, { kind: 'poll-again' }> } | undefined> {
   const samples: StorageSample[] = [];
   for (;;) {
     const reading = await readStorage(client, signal);
@@ -90,7 +90,7 @@ async function pollLinstor(
     if (reading === undefined || isElsewhere) return undefined;
     samples.push({ at: clock.monotonic(), reading });
     const verdict = evaluateNodeDowntime(samples, name);
-    if (verdict.kind !== 'look-on') return { reading, verdict };
+    if (verdict.kind !== 'poll-again') return { reading, verdict };
     await clock.sleep(pollInterval, signal);
   }
 }

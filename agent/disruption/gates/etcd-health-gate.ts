@@ -21,7 +21,7 @@ const unhealthyTimeout: Millis = seconds(60);
 export interface EtcdHealthGateOptions {
   /** The operation that the gate protects, named in the fault. */
   readonly what: string;
-  readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
@@ -29,14 +29,14 @@ export interface EtcdHealthGateOptions {
  * Requires all etcd members to be reachable, agree on the membership, have a leader and vote. After the timeout it
  * stops and lists every problem.
  */
-export function etcdHealthGate({ what, ask, clock }: EtcdHealthGateOptions): Gate {
+export function etcdHealthGate({ what, queryEtcd, clock }: EtcdHealthGateOptions): Gate {
   let unhealthySince: Millis | undefined;
   return {
     id: 'etcd-health',
     title: 'All etcd members are healthy',
     hint: 'Run rackwright recover to diagnose and repair the member.',
     async check(_found, signal) {
-      const { members, problems } = await ask(signal);
+      const { members, problems } = await queryEtcd(signal);
       if (members.length > 0 && problems.length === 0) {
         unhealthySince = undefined;
         return pass;

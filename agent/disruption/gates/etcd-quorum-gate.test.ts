@@ -6,7 +6,7 @@ const cluster = (...health: readonly boolean[]) => ({
     id: BigInt(at + 1),
     hostname: `cp-${at + 1}`,
     isLearner: false,
-    isTold: true,
+    isResponding: true,
     isHealthy,
   })),
   problems: health.flatMap((isHealthy, at) => (isHealthy ? [] : [`etcd on cp-${at + 1} knows no leader`])),

@@ -72,9 +72,9 @@ describe('evaluateNodeDowntime', () => {
 
   it('samples for 25 s and blocks if any sample shows a problem', () => {
     const [bad, at] = [linstorReading('view-resources-disconnected'), seconds];
-    expect(evaluateNodeDowntime([], 'n1').kind).toBe('look-on');
+    expect(evaluateNodeDowntime([], 'n1').kind).toBe('poll-again');
     const early = [0, 24].map((when) => ({ at: at(when), reading: healthy }));
-    expect(evaluateNodeDowntime(early, 'n1').kind).toBe('look-on');
+    expect(evaluateNodeDowntime(early, 'n1').kind).toBe('poll-again');
     const flapping = [healthy, bad, healthy].map((reading, index) => ({ at: at(index * 15), reading }));
     expect(evaluateNodeDowntime(flapping, 'n1').kind).toBe('held');
   });

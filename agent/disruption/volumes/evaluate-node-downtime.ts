@@ -10,7 +10,7 @@ export interface StorageSample {
 
 export type NodeDowntimeVerdict =
   /** All samples are healthy, but they do not cover `disconnectDetectionTime` yet. */
-  | { readonly kind: 'look-on' }
+  | { readonly kind: 'poll-again' }
   | { readonly kind: 'held'; readonly reason: string }
   /**
    * The node may go down. `offline` lists the resources that are unavailable while it is down, each with the reason;
@@ -32,7 +32,7 @@ export function evaluateNodeDowntime(samples: readonly StorageSample[], node: st
   }
   const [first, last] = [samples[0], samples.at(-1)];
   if (first === undefined || last === undefined || last.at - first.at < disconnectDetectionTime)
-    return { kind: 'look-on' };
+    return { kind: 'poll-again' };
   return { kind: 'free', offline: volumesOfflineWithout(last.reading, node) };
 }
 

@@ -51,7 +51,7 @@ describe('backUpEtcd', () => {
   let folder: string;
   let identities: readonly [string];
   const take = (callMember: CallMember) =>
-    backUpEtcd({ spec, ask: callMember, identities, folder, signal: new AbortController().signal }, ports);
+    backUpEtcd({ spec, callMember, identities, folder, signal: new AbortController().signal }, ports);
 
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'rackwright-backup-'));

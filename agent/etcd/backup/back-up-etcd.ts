@@ -6,7 +6,7 @@ import { type SnapshotDestination, saveSnapshot } from './save-snapshot.ts';
 import type { BackupPorts } from './verify-backup.ts';
 
 export interface BackupJob extends SnapshotDestination {
-  readonly ask: CallMember;
+  readonly callMember: CallMember;
 }
 
 export interface EtcdBackup extends EtcdSnapshot {
@@ -21,9 +21,9 @@ export interface EtcdBackup extends EtcdSnapshot {
 export async function backUpEtcd(job: BackupJob, ports: BackupPorts & { readonly clock: Clock }): Promise<EtcdBackup> {
   const controlPlanes = job.spec.machines.filter(({ role }) => role === 'controlplane');
   let first: Fault | undefined;
-  for (const from of await rankSnapshotSources(controlPlanes, job.ask, job.signal)) {
+  for (const from of await rankSnapshotSources(controlPlanes, job.callMember, job.signal)) {
     try {
-      const saved = await job.ask(from.entry, (client) =>
+      const saved = await job.callMember(from.entry, (client) =>
         saveSnapshot({ machine: from.entry.name, pieces: client.etcdSnapshot({ signal: job.signal }) }, job, ports),
       );
       return { ...saved, from };

@@ -35,7 +35,7 @@ export function backupDeps(
           failedMembers.add(entry.name);
           throw thrown;
         });
-      const backup = await backUpEtcd({ spec, ask: callMember, identities: [first, ...others], folder, signal }, ports);
+      const backup = await backUpEtcd({ spec, callMember, identities: [first, ...others], folder, signal }, ports);
       const without =
         failedMembers.size === 0 ? '' : ` (could not get a snapshot from ${[...failedMembers].join(', ')})`;
       options.emit({ type: 'file.written', path: backup.path, what: `etcd backup${without}` });

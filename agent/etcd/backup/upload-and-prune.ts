@@ -17,7 +17,7 @@ export interface UploadAndPruneOptions {
   readonly bucketRetention: RetentionPolicy;
   readonly stateDirectory: string;
   readonly signal: AbortSignal;
-  readonly tell: (what: 'copied' | 'removed', path: string) => void;
+  readonly report: (what: 'copied' | 'removed', path: string) => void;
 }
 
 /**
@@ -26,16 +26,16 @@ export interface UploadAndPruneOptions {
  * backups of the healthy cluster.
  */
 export async function uploadAndPrune(
-  { rack, backup, folder, keep, openBucket, bucketRetention, stateDirectory, signal, tell }: UploadAndPruneOptions,
+  { rack, backup, folder, keep, openBucket, bucketRetention, stateDirectory, signal, report }: UploadAndPruneOptions,
   ports: { readonly files: Pick<Files, 'open' | 'readText' | 'writeAtomically'>; readonly largeFiles: LargeFiles },
 ): Promise<void> {
   const { path, from } = backup;
-  const reportRemoved = (removed: readonly string[]) => removed.forEach((one) => tell('removed', one));
+  const reportRemoved = (removed: readonly string[]) => removed.forEach((one) => report('removed', one));
   if (from.isHealthy) reportRemoved(await pruneBackups({ rack, folder }, keep, path, ports));
   await recordingFailure('copy', { stateDirectory, signal }, ports.files, async () => {
     const bucket = await openBucket();
     if (bucket === undefined) return;
-    tell('copied', await copyToBucket(path, bucket, signal, ports));
+    report('copied', await copyToBucket(path, bucket, signal, ports));
     if (from.isHealthy) reportRemoved(await pruneBucketBackups({ rack, bucket }, bucketRetention, path, signal));
   });
 }

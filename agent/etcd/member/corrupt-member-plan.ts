@@ -24,7 +24,7 @@ export function corruptMemberPlan(
     backupStep({ ...backup, after: [] }),
     removeMemberStep({
       ...{ id, name },
-      ask: (signal) => queryEtcdCluster(controlPlanes, ignoringCorruptAlarm(id, talos), signal),
+      queryEtcd: (signal) => queryEtcdCluster(controlPlanes, ignoringCorruptAlarm(id, talos), signal),
       drop: (signal) =>
         entry === undefined
           ? removeMember(id, { by: others, talos, signal })

@@ -30,7 +30,7 @@ export interface LeaveEtcd {
   /** Queries the machine's own etcd. */
   readonly own: (signal: AbortSignal) => Promise<EtcdMembership>;
   /** Queries the other control planes. */
-  readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   /** Makes the member forfeit leadership and leave. An unreachable member is removed by ID through another one. */
   readonly leave: (member: Member, signal: AbortSignal) => Promise<void>;
 }
@@ -39,7 +39,7 @@ export interface LeaveEtcd {
  * Step that removes a machine from etcd. The member ID comes from the machine itself, because the name or role in the
  * rack file may be wrong. Refuses if the removal could cost quorum or while membership is uncertain.
  */
-export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
+export function leaveEtcd({ entry, after, own, queryEtcd, leave }: LeaveEtcd): Step {
   const { name, role } = entry;
   const findMember = async (
     remembered: bigint | undefined,
@@ -47,14 +47,14 @@ export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
   ): Promise<Member | 'open' | undefined> => {
     const ownStatus = await own(signal);
     if (role === 'worker' && ownStatus.kind === 'none' && remembered === undefined) return undefined;
-    const cluster = await ask(signal);
+    const cluster = await queryEtcd(signal);
     const refuse = (reason: string) => quorumAtRisk({ name, reason });
     if (cluster.isLeaderless === true) throw refuse(cluster.problems.join('; '));
     if (cluster.members.length === 0) throw etcdUnreachable({ problems: cluster.problems });
     const id = ownStatus.kind === 'member' ? ownStatus.id : undefined;
     const member =
       cluster.members.find((one) => one.id === id || one.id === remembered) ??
-      cluster.members.find(({ hostname, isTold }) => hostname === name && !isTold);
+      cluster.members.find(({ hostname, isResponding }) => hostname === name && !isResponding);
     if (member !== undefined) {
       const reason = removalBlocker(cluster, member.id);
       if (reason !== undefined) throw refuse(reason);
@@ -66,7 +66,7 @@ export function leaveEtcd({ entry, after, own, ask, leave }: LeaveEtcd): Step {
     if (remembered !== undefined) return undefined;
     if (ownStatus.kind === 'member')
       throw refuse('it runs etcd, but the other control planes do not list it as a member');
-    return cluster.members.every(({ isTold }) => isTold) ? undefined : 'open';
+    return cluster.members.every(({ isResponding }) => isResponding) ? undefined : 'open';
   };
   const idIn = ({ uncertain, memory }: StepHistory) => {
     const known = memory?.['member'];

@@ -10,7 +10,7 @@ import { quorumAtRisk } from './leave-etcd.ts';
 interface RemoveMemberStepOptions {
   readonly id: bigint;
   readonly name: string;
-  readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   /** Evaluated before the safety checks. A verdict that it returns replaces them. */
   readonly unless?: (member: EtcdClusterMember) => Verdict<never> | undefined;
   readonly drop: (signal: AbortSignal) => Promise<void>;
@@ -20,14 +20,14 @@ interface RemoveMemberStepOptions {
  * Step that removes the etcd member with this ID. Runs only while all other members are healthy and etcd has quorum
  * both with and without it.
  */
-export const removeMemberStep = ({ id, name, ask, unless, drop }: RemoveMemberStepOptions): Step => ({
+export const removeMemberStep = ({ id, name, queryEtcd, unless, drop }: RemoveMemberStepOptions): Step => ({
   id: `drop-member/${id.toString(16)}`,
   title: `Remove ${name} from etcd`,
   machine: name,
   after: [],
   timeout: minutes(30),
   async check(_past, signal) {
-    const cluster = await ask(signal);
+    const cluster = await queryEtcd(signal);
     if (cluster.members.length === 0) return blocked(cluster.problems.join('; '));
     const member = cluster.members.find((one) => one.id === id);
     if (member === undefined) return done;

@@ -33,7 +33,7 @@ export function stuckMemberPlan(
     backupStep({ ...backup, after: [] }),
     removeMemberStep({
       ...{ id, name },
-      ask: (signal) => queryEtcdCluster(controlPlanes, talos, signal),
+      queryEtcd: (signal) => queryEtcdCluster(controlPlanes, talos, signal),
       unless({ isHealthy, isLearner }) {
         if (isHealthy && !isLearner) throw votesAgain({ name });
         since ??= clock.monotonic();

@@ -4,7 +4,7 @@ import type { EtcdCluster } from '../../../rack/access/etcd-cluster.ts';
 
 interface WaitForVotingMemberOptions {
   readonly after: readonly string[];
-  readonly ask: (signal: AbortSignal) => Promise<EtcdCluster>;
+  readonly queryEtcd: (signal: AbortSignal) => Promise<EtcdCluster>;
   /** Whether the whole etcd cluster must also be healthy. Pass false when a later gate checks that. */
   readonly isLast?: boolean;
 }
@@ -13,7 +13,10 @@ interface WaitForVotingMemberOptions {
  * Step that waits until a control plane is a voting etcd member. Talos joins it as a learner and promotes it
  * automatically.
  */
-export function waitForVotingMember(name: string, { after, ask, isLast = true }: WaitForVotingMemberOptions): Step {
+export function waitForVotingMember(
+  name: string,
+  { after, queryEtcd, isLast = true }: WaitForVotingMemberOptions,
+): Step {
   return {
     id: `join-etcd/${name}`,
     title: `Wait for ${name} to become a voting etcd member`,
@@ -21,7 +24,7 @@ export function waitForVotingMember(name: string, { after, ask, isLast = true }:
     after,
     timeout: minutes(isLast ? 30 : 10),
     async check(_past, signal) {
-      const { members, problems } = await ask(signal);
+      const { members, problems } = await queryEtcd(signal);
       const own = members.filter(({ hostname }) => hostname === name);
       if (own.length === 0) return blocked('has not joined yet');
       if (own.every(({ isLearner }) => isLearner)) return blocked('is a learner');

@@ -22,7 +22,7 @@ const etcdOf = ({ spec, machine, etcdCluster }: InstallDeps, added: readonly Mac
     health: (known: readonly MachineSpec[], what: string) =>
       etcdHealthGate({
         what,
-        ask: (signal) => etcdCluster(known, signal),
+        queryEtcd: (signal) => etcdCluster(known, signal),
         clock: machine(controlPlanes[0]?.name ?? '').clock,
       }),
   };
@@ -35,7 +35,11 @@ const etcdOf = ({ spec, machine, etcdCluster }: InstallDeps, added: readonly Mac
 export function etcdReadyPlan(deps: InstallDeps, added: readonly MachineSpec[]): Plan {
   const { members, health } = etcdOf(deps, added);
   const joined = members.map((entry) =>
-    waitForVotingMember(entry.name, { after: [], ask: (signal) => deps.etcdCluster(members, signal), isLast: false }),
+    waitForVotingMember(entry.name, {
+      after: [],
+      queryEtcd: (signal) => deps.etcdCluster(members, signal),
+      isLast: false,
+    }),
   );
   const ready = awaitGate(health(members, added.map(({ name }) => name).join(', ') || 'A new machine'), {
     id: 'etcd-ready',
@@ -59,7 +63,7 @@ export function nodeAddPlan(deps: InstallDeps, added: readonly MachineSpec[]): P
     const known = [...members, ...joining.slice(0, index)];
     const join = waitForVotingMember(entry.name, {
       after: [installStepId(entry.name)],
-      ask: (signal) => deps.etcdCluster([...known, entry], signal),
+      queryEtcd: (signal) => deps.etcdCluster([...known, entry], signal),
     });
     const install = installMachine(machine(entry.name));
     const gates = [health(known, entry.name), ...(install.gates ?? [])];

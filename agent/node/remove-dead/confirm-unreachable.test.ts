@@ -32,7 +32,7 @@ function listening(
     name: 'cp-1',
     isIt: (identity) => matchesEntry(entry!, identity),
     addresses: () => ['10.0.0.11', '10.0.0.101'],
-    look: async (address) => {
+    inspect: async (address) => {
       queried.add(address);
       if (typeof world.answer === 'string') throw fault(world.answer);
       return world.answer;

@@ -33,7 +33,7 @@ export interface ConfirmUnreachableOptions {
   readonly addresses: () => readonly string[];
   /** Whether the responding host is this machine and not its replacement. */
   readonly isIt: (identity: Identity) => boolean;
-  readonly look: InspectAddress;
+  readonly inspect: InspectAddress;
   readonly kube: UseKube;
   /** Kubernetes is known to be down. Otherwise it has to confirm that it has lost the node too. */
   readonly isKubernetesDown: boolean;
@@ -47,12 +47,12 @@ export interface ConfirmUnreachableOptions {
  * replaces it.
  */
 export function confirmUnreachable(options: ConfirmUnreachableOptions): Step {
-  const { name, addresses, isIt, look, kube, isKubernetesDown, clock } = options;
+  const { name, addresses, isIt, inspect, kube, isKubernetesDown, clock } = options;
   let unreachableSince: Millis | undefined;
   let uncertainSince: Millis | undefined;
   let isKubeUnreachable = false;
   const findSignOfLife = async (signal: AbortSignal): Promise<string | undefined> => {
-    const doubt = await probeAddresses({ name, addresses, isIt, look }, signal);
+    const doubt = await probeAddresses({ name, addresses, isIt, inspect }, signal);
     if (doubt !== undefined) return doubt;
     isKubeUnreachable = false;
     return kube(async (client) => {
@@ -115,11 +115,11 @@ export const stillUnreachableGate = (probe: ProbeOptions): Gate => ({
 
 /** Throws if the machine responds. Returns a reason if a host responds that cannot be identified. */
 async function probeAddresses(
-  { name, addresses, isIt, look }: ProbeOptions,
+  { name, addresses, isIt, inspect }: ProbeOptions,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   for (const address of addresses()) {
-    const answer = await look(address, signal).catch((thrown: unknown) => faultFrom(thrown));
+    const answer = await inspect(address, signal).catch((thrown: unknown) => faultFrom(thrown));
     if ('mode' in answer) {
       const macs = answer.links.filter(({ isPhysical }) => isPhysical).map(({ mac }) => mac);
       const { uuid } = answer;

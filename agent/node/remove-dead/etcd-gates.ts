@@ -3,11 +3,11 @@ import { deadMemberRemovalBlocker, removalBlocker } from '../../../rack/access/e
 import { type LeaveEtcd, quorumAtRisk } from '../../etcd/member/leave-etcd.ts';
 
 const removalCheck =
-  (name: string, useEtcd: LeaveEtcd['ask'], reasonNotTo: typeof removalBlocker, hint = ''): Gate['check'] =>
+  (name: string, useEtcd: LeaveEtcd['queryEtcd'], reasonNotTo: typeof removalBlocker, hint = ''): Gate['check'] =>
   async (_found, signal) => {
     const cluster = await useEtcd(signal);
     if (cluster.members.length === 0) return wait(cluster.problems.join('; '));
-    const member = cluster.members.find(({ hostname, isTold }) => hostname === name && !isTold);
+    const member = cluster.members.find(({ hostname, isResponding }) => hostname === name && !isResponding);
     const reason = member && reasonNotTo(cluster, member.id);
     return reason === undefined ? pass : stop(quorumAtRisk({ name, reason: reason + hint }));
   };
@@ -16,7 +16,7 @@ const removalCheck =
  * Checks that quorum survives powering off the machine. Its etcd may still vote, and be needed, even though its Talos
  * API is unreachable.
  */
-export const quorumWithoutMemberGate = (name: string, useEtcd: LeaveEtcd['ask']): Gate => ({
+export const quorumWithoutMemberGate = (name: string, useEtcd: LeaveEtcd['queryEtcd']): Gate => ({
   id: 'etcd-bears',
   title: 'etcd has quorum without the dead machine',
   isFinal: true,
@@ -27,7 +27,7 @@ export const quorumWithoutMemberGate = (name: string, useEtcd: LeaveEtcd['ask'])
  * Checks that all other members are healthy. With a second member down the cause is unclear, so only an operator who
  * knows that both are lost may override this gate. The quorum check cannot be overridden.
  */
-export const otherMembersHealthyGate = (name: string, useEtcd: LeaveEtcd['ask']): Gate => ({
+export const otherMembersHealthyGate = (name: string, useEtcd: LeaveEtcd['queryEtcd']): Gate => ({
   id: 'others-well',
   title: 'All other etcd members are healthy',
   check: removalCheck(

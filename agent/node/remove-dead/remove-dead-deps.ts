@@ -35,7 +35,7 @@ export function removeDeadDeps(
     silence: {
       addresses: () => [...new Set([entry.address, ...machines().flatMap(({ address }) => address ?? [])])],
       isIt,
-      look: watch.look,
+      inspect: watch.inspect,
       kube: cluster.kube,
       isKubernetesDown: !isKubeReachable,
       clock: ports.clock,
@@ -58,7 +58,7 @@ export function removeDeadDeps(
       },
     },
     etcd: {
-      ask: (signal) => cluster.etcdCluster(others, signal),
+      queryEtcd: (signal) => cluster.etcdCluster(others, signal),
       leave: ({ id }, signal) => removeMember(id, { by: others, talos: cluster.talos, signal }),
     },
     kube: isKubeReachable ? cluster.kube : undefined,

@@ -18,7 +18,7 @@ export interface RemoveDeadDeps {
   readonly fence?: Fence | undefined;
   readonly backup: Omit<BackupStepOptions, 'after'>;
   readonly removed: { readonly isNoted: () => boolean; readonly note: () => Promise<void> };
-  readonly etcd: Pick<LeaveEtcd, 'ask' | 'leave'>;
+  readonly etcd: Pick<LeaveEtcd, 'queryEtcd' | 'leave'>;
   /** Absent when Kubernetes is unreachable. The Node cannot be deleted then, and the plan omits that step. */
   readonly kube: UseKube | undefined;
   /** It holds a member of OVN's databases. */
@@ -44,7 +44,9 @@ export function removeDeadPlan({
   const { name } = entry;
   const unreachable = confirmUnreachable({ ...silence, name });
   const off =
-    fence === undefined ? [] : [{ ...fence.step([unreachable.id]), gates: [quorumWithoutMemberGate(name, etcd.ask)] }];
+    fence === undefined
+      ? []
+      : [{ ...fence.step([unreachable.id]), gates: [quorumWithoutMemberGate(name, etcd.queryEtcd)] }];
   const backedUp = backupStep({ ...backup, after: [unreachable, ...off].slice(-1).map(({ id }) => id) });
   const claimed = kube === undefined ? [] : [claim.step];
   const quarantined = quarantineMachine(name, { ...removed, after: [backedUp, ...claimed].map(({ id }) => id) });
@@ -73,6 +75,6 @@ export function removeDeadPlan({
           },
         ]
       : [];
-  const left = { ...leave, gates: [otherMembersHealthyGate(name, etcd.ask), ...gates] };
+  const left = { ...leave, gates: [otherMembersHealthyGate(name, etcd.queryEtcd), ...gates] };
   return [unreachable, ...off, backedUp, ...claimed, { ...quarantined, gates }, left, ...forget, ...ovn];
 }

@@ -59,14 +59,17 @@ export async function proposeRemoveDead(
       const leave = plan.find(({ id }) => id === `leave-etcd/${name}`);
       const leaving = await leave?.check({ uncertain: false, confirmed: false }, stop);
       if (leaving?.kind === 'blocked') throw removalBlocked({ name, why: leaving.reason });
-      const othersHealthy = otherMembersHealthyGate(name, removeDeadDeps(rack, entry, { isKubeReachable }).etcd.ask);
+      const othersHealthy = otherMembersHealthyGate(
+        name,
+        removeDeadDeps(rack, entry, { isKubeReachable }).etcd.queryEtcd,
+      );
       const answer = gateOverrides?.has(othersHealthy.id) ? undefined : await othersHealthy.check(undefined, stop);
       if (answer?.kind === 'stop') throw answer.fault;
       // Report a missing --confirm at once. The plan itself confirms unreachability again.
       if (fence === undefined && approval.yes && approval.confirm.length === 0) return undefined;
       return outcomeOf(await rack.execute(plan.filter(({ id }) => id === `silent/${name}`)));
     },
-    ask() {
+    approve() {
       if (fence !== undefined) return requestApproval(view, [], approval);
       emit({ type: 'plan.doubted', reason: unfencedWarning(name) });
       return requestApproval(view, [name], approval, 'permanently removes');

@@ -34,7 +34,11 @@ const replaceOn =
     if (early !== undefined || open.memory.installOf(name).isConfirmed || !rack.machine(name).isOn) return early;
     const members = rack.spec.machines.filter((one) => one.role === 'controlplane' && one !== entry);
     const gates = [
-      etcdHealthGate({ what: name, ask: (signal) => open.cluster.etcdCluster(members, signal), clock: rack.clock }),
+      etcdHealthGate({
+        what: name,
+        queryEtcd: (signal) => open.cluster.etcdCluster(members, signal),
+        clock: rack.clock,
+      }),
     ];
     const step = { id: installStepId(name), title: '', after: [], timeout: minutes(1), check: async () => done, gates };
     const answer = await evaluateGates(withPredecessorGates(open, [step])[0]?.gates ?? [], undefined, options.stop);

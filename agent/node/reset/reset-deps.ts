@@ -54,7 +54,7 @@ export function resetDeps(
       },
       // Query the other control planes first, because a machine's view is stale once it has left. Include the machine
       // only if they list no members.
-      async ask(signal) {
+      async queryEtcd(signal) {
         const answer = await etcdCluster(others, signal);
         return answer.members.length === 0 ? etcdCluster([...others, entry], signal) : answer;
       },

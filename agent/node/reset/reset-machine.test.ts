@@ -147,7 +147,7 @@ const members = (...states: string[]): EtcdCluster => ({
     hostname: `cp-${index + 1}`,
     isLearner: false,
     isHealthy: state === 'up',
-    isTold: state === 'up',
+    isResponding: state === 'up',
   })),
   problems: states.includes('dead') ? ['one is dead'] : [],
   doubts: [],
@@ -168,7 +168,7 @@ describe('leaveEtcd', () => {
       entry: { ...entry, role },
       after: [],
       own: async () => own,
-      ask: async () => cluster,
+      queryEtcd: async () => cluster,
       leave: async ({ id }: { id: bigint }) => void left.push(id),
     };
     const leave = leaveEtcd(options);
@@ -205,13 +205,13 @@ describe('leaveEtcd', () => {
 
   it('removes a machine again that left, rebooted and rejoined under a new ID', async () => {
     const [one, two, left] = members('up', 'up', 'dead').members;
-    const joined = { ...members(), members: [one!, two!, { ...left!, id: 4n, isLearner: true, isTold: true }] };
+    const joined = { ...members(), members: [one!, two!, { ...left!, id: 4n, isLearner: true, isResponding: true }] };
     const running = leaving(joined, { kind: 'member', id: 4n });
     expect(await running.check(remembers, signal)).toMatchObject({ kind: 'todo', memory: { member: '4' } });
     // It has no name in etcd yet, is identified by its address, and is unreachable.
     const unreachable = {
       ...joined,
-      members: joined.members.map((member) => ({ ...member, isTold: member.id !== 4n })),
+      members: joined.members.map((member) => ({ ...member, isResponding: member.id !== 4n })),
     };
     expect(await leaving(unreachable, isUnclear).check(remembers, signal)).toMatchObject({ memory: { member: '4' } });
   });

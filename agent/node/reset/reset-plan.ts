@@ -70,14 +70,17 @@ export const etcdRemovalGate = (etcd: Omit<LeaveEtcd, 'after'>): Gate => ({
  * The backup step, skipped for a non-member when etcd is unreachable. Such a reset takes nothing from etcd, and must be
  * possible after etcd is lost.
  */
-function backupUnlessEtcdLost({ own, ask }: Pick<LeaveEtcd, 'own' | 'ask'>, backup: BackupStepOptions): Step {
+function backupUnlessEtcdLost(
+  { own, queryEtcd }: Pick<LeaveEtcd, 'own' | 'queryEtcd'>,
+  backup: BackupStepOptions,
+): Step {
   const step = backupStep(backup);
   return {
     ...step,
     async check(past, signal) {
       const verdict = await step.check(past, signal);
       if (verdict.kind === 'done' || (await own(signal)).kind !== 'none') return verdict;
-      return (await ask(signal)).members.length === 0 ? done : verdict;
+      return (await queryEtcd(signal)).members.length === 0 ? done : verdict;
     },
   };
 }

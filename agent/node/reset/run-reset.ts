@@ -1,4 +1,3 @@
-import { serveBeforeWipe, serveIfAbsent } from '../../../rack/run/serve-network-boot.ts';
 import { defineFault, type ExitCode, faultFrom } from '../../../core/fault.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
@@ -14,6 +13,7 @@ import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-ra
 import { type Proposal, runProposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { serveBeforeWipe, serveIfAbsent } from '../../../rack/run/serve-network-boot.ts';
 import { type DisksToWrite, viewPlan } from '../../../rack/run/view-plan.ts';
 import { warnOfEvictions } from '../../disruption/drain/warn-of-evictions.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
@@ -120,7 +120,7 @@ export async function proposeReset(
       if (isKubeReachable && isRunning) await warnOfEvictions(rack, [entry]).catch(ignoreEnvironmentFault);
       return undefined;
     },
-    ask: async () => (isResumed ? 'an earlier run' : requestApproval(view, [name], approval)),
+    approve: async () => (isResumed ? 'an earlier run' : requestApproval(view, [name], approval)),
     assumed: 'a dry run',
     async plan(by: string) {
       const isNewReset = earlier === 'void' || memory.resetOf(name).isConfirmed;

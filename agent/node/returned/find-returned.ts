@@ -46,7 +46,7 @@ export async function findRunningAddress(
 ): Promise<string | undefined> {
   const entry = rack.options.rackFile.spec.machines.find((one) => one.name === name);
   for (const address of new Set([entry?.address, seenWith(rack, macs)?.address].filter((one) => one !== undefined))) {
-    const answer = await rack.watch.look(address, signal).catch(() => undefined);
+    const answer = await rack.watch.inspect(address, signal).catch(() => undefined);
     if (answer?.mode === 'configured' && answer.links.some(({ mac }) => macs.includes(mac))) return address;
   }
   return undefined;

@@ -1,4 +1,3 @@
-import { serveBeforeWipe, serveIfAbsent } from '../../../rack/run/serve-network-boot.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
@@ -9,6 +8,7 @@ import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-ra
 import { operate, type Proposal } from '../../../rack/run/operate.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
 import { outcomeOf, type RunOutcome } from '../../../rack/run/run-outcome.ts';
+import { serveBeforeWipe, serveIfAbsent } from '../../../rack/run/serve-network-boot.ts';
 import { viewPlan } from '../../../rack/run/view-plan.ts';
 import { connectTalos, pinTalos } from '../../../talos/index.ts';
 import { type OldDisk, oldDiskOf, wipeMachine } from './wipe-machine.ts';
@@ -56,7 +56,7 @@ export async function proposeWipe(
     ensureReady: () => serveBeforeWipe(rack),
     assumed: 'a dry run',
     plan: () => plan,
-    ask: async () =>
+    approve: async () =>
       old === undefined ? 'not needed: the disk is already empty' : requestApproval(view, losing, approval),
     done: `${name} is in maintenance mode with no old Talos install, and can be installed`,
   };

@@ -18,7 +18,7 @@ import { rackOffPlan, rackOnPlan, type SwitchedMachine } from './rack-plans.ts';
 import { describePodLosses } from './release-volumes.ts';
 
 export interface RackPowerOptions extends RackOptions {
-  readonly wish: 'on' | 'off';
+  readonly direction: 'on' | 'off';
   readonly approval: Approval;
 }
 
@@ -32,7 +32,7 @@ export const runRackPower = (options: RackPowerOptions, ports: RackPorts): Promi
     }),
   );
 
-async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Promise<Proposal<unknown>> {
+async function propose(rack: OpenRack, { direction, approval }: RackPowerOptions): Promise<Proposal<unknown>> {
   const { options, cluster, ports, claim, watch } = rack;
   const { spec } = options.rackFile;
   // Removed machines are no longer part of the rack and must not be powered on.
@@ -42,8 +42,8 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
     const graceful = { shutDown: shutDownThroughTalos(cluster, entry), emit: options.emit };
     switched.push({ entry, power: requirePowerControl(entry, await rack.power(entry)), graceful });
   }
-  const isKubeReachable = wish === 'off' && (await isKubernetesReachable(rack));
-  const leader = wish === 'off' ? await leaderAmong(rack, machines) : undefined;
+  const isKubeReachable = direction === 'off' && (await isKubernetesReachable(rack));
+  const leader = direction === 'off' ? await leaderAmong(rack, machines) : undefined;
   const those = (role: MachineSpec['role']) => switched.filter(({ entry }) => entry.role === role);
   const plan = {
     ...{ kube: cluster.kube, clock: ports.clock, workers: those('worker') },
@@ -53,7 +53,7 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
   };
   const isPrepared = isKubeReachable && (await isQuiesced(plan, options.stop));
   const planNow = () => {
-    if (wish === 'on') return rackOnPlan(plan, mayHaveVolumes(spec));
+    if (direction === 'on') return rackOnPlan(plan, mayHaveVolumes(spec));
     if (!isKubeReachable || isPrepared) return rackOffPlan(plan, undefined);
     return rackOffPlan(plan, [backupStep({ ...backupDeps(rack), after: [] }), claim.step]);
   };
@@ -70,8 +70,8 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
       for (const reason of losses) options.emit({ type: 'plan.doubted', reason });
       return undefined;
     },
-    async ask() {
-      if (wish === 'on') return 'nobody';
+    async approve() {
+      if (direction === 'on') return 'nobody';
       // Without Kubernetes, active writers are unknown and no backup is taken, so the rack name has to be typed.
       return isKubeReachable
         ? requestApproval(view, [], approval)
@@ -79,8 +79,9 @@ async function propose(rack: OpenRack, { wish, approval }: RackPowerOptions): Pr
     },
     assumed: undefined,
     plan: planNow,
-    done: wish === 'off' ? `${spec.name} is powered off` : `${spec.name} is powered on, and its nodes are schedulable`,
-    ...(wish === 'off' ? { next: 'rackwright rack on' } : {}),
+    done:
+      direction === 'off' ? `${spec.name} is powered off` : `${spec.name} is powered on, and its nodes are schedulable`,
+    ...(direction === 'off' ? { next: 'rackwright rack on' } : {}),
   };
 }
 

@@ -81,7 +81,7 @@ export function rebootPlan(
     claim.step,
     ...(isControlPlane ? [backupStep({ ...backup, after: [] })] : []),
     ...takeNodeDown(entry, deps, { after: [], steps: [reboot] }),
-    ...(isControlPlane ? [waitForVotingMember(name, { after: [], ask: queryEtcd })] : []),
+    ...(isControlPlane ? [waitForVotingMember(name, { after: [], queryEtcd })] : []),
     waitHealthy(entry, deps, { after: [] }),
     { ...uncordonNode(name, cluster.kube, []), id: rebootedStepId(name) },
     ...checkVolumesAfterReboot(name, { spec, kube: cluster.kube }, []),

@@ -7,8 +7,8 @@ import { withDeadWorker } from '../../../test/fakes/cluster/with-dead-worker.ts'
 import { leaveCluster } from '../../node/remove/run-remove.ts';
 import { proposeOutOfService } from './propose-service.ts';
 
-const taint: InMemoryCommand = async (rack, entry, wish) =>
-  runProposal(rack, await proposeOutOfService(rack, entry, wish));
+const taint: InMemoryCommand = async (rack, entry, policy) =>
+  runProposal(rack, await proposeOutOfService(rack, entry, policy));
 const commands = [
   ['tainted', taint],
   ['removed', leaveCluster],
@@ -36,7 +36,7 @@ it.each(commands)(
 );
 
 it.each(commands)('a worker without power control is not %s unless its name is typed', async (_what, command) => {
-  const unnamed: InMemoryCommand = (rack, entry, wish) =>
-    command(rack, entry, { ...wish, approval: { ...wish.approval, confirm: [] } });
+  const unnamed: InMemoryCommand = (rack, entry, policy) =>
+    command(rack, entry, { ...policy, approval: { ...policy.approval, confirm: [] } });
   expect(await (await withDeadWorker()).run(unnamed, 'node-1')).toBe('installer/not-approved');
 });

@@ -46,7 +46,7 @@ export async function proposeOutOfService(rack: OpenRack, entry: MachineSpec, { 
     // write alongside the next user. With --yes the plan's own first step does that, so that a missing --confirm is
     // reported at once.
     ensureReady: async () => (approval.yes ? undefined : outcomeOf(await rack.execute(plan.slice(0, 1)))),
-    ask() {
+    approve() {
       if (fence !== undefined) return requestApproval(view, [], approval);
       const reason = `Cannot verify that ${name} is powered off: make sure of that yourself. If it is still running, it keeps writing to volumes that another machine will open.`;
       rack.options.emit({ type: 'plan.doubted', reason });
@@ -68,7 +68,7 @@ export async function proposeInService(rack: OpenRack, entry: MachineSpec, { app
   const view = await viewOf(rack, entry, plan);
   return {
     view,
-    ask: () => requestApproval(view, [], approval),
+    approve: () => requestApproval(view, [], approval),
     assumed: 'flags',
     plan: () => plan,
     done: `${name} is back in service`,

@@ -74,7 +74,7 @@ export async function proposeRestOfRestore(
   { living, dead }: Survivors,
   approval: Approval,
 ): Promise<Proposal<'flags' | 'prompt'>> {
-  const isBootstrapRequested = rack.memory.restore.stage() === 'told';
+  const isBootstrapRequested = rack.memory.restore.stage() === 'bootstrap-requested';
   const { backup, identities } = isBootstrapRequested
     ? await findRestoreSource(rack, [])
     : { backup: undefined, identities: [] };

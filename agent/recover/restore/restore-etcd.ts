@@ -5,16 +5,19 @@ import { minutes } from '../../../core/values/millis.ts';
 import type { EtcdView } from '../../../rack/access/etcd-state.ts';
 import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
 
-const restoreStartedElsewhere = defineFault<{ told: string; name: string }>('agent/restore-begun-elsewhere', {
-  kind: 'operator',
-  exitCode: 3,
-  title: ({ told: recordedMachine }) => `The etcd restore was started on ${recordedMachine}, which is now unreachable`,
-  state: ({ told: recordedMachine, name }) =>
-    `No restore was started on ${name}: if ${recordedMachine} came back, there would be two clusters.`,
-  remedy: ({ told: recordedMachine }) =>
-    `Bring ${recordedMachine} back and run the same command again; or power it off permanently and add --retry ${restoreStepId}.`,
-  retry: () => restoreStepId,
-});
+const restoreStartedElsewhere = defineFault<{ recordedMachine: string; name: string }>(
+  'agent/restore-begun-elsewhere',
+  {
+    kind: 'operator',
+    exitCode: 3,
+    title: ({ recordedMachine }) => `The etcd restore was started on ${recordedMachine}, which is now unreachable`,
+    state: ({ recordedMachine, name }) =>
+      `No restore was started on ${name}: if ${recordedMachine} came back, there would be two clusters.`,
+    remedy: ({ recordedMachine }) =>
+      `Bring ${recordedMachine} back and run the same command again; or power it off permanently and add --retry ${restoreStepId}.`,
+    retry: () => restoreStepId,
+  },
+);
 
 export interface RestoreEtcd {
   /** The one machine on which etcd is bootstrapped. The others join it. */
@@ -41,11 +44,12 @@ export function restoreEtcd({ entry, after, queryEtcd, begin }: RestoreEtcd): St
     async check(past, signal) {
       const recordedMachine = past.memory?.['machine'];
       if (past.uncertain && recordedMachine !== undefined && recordedMachine !== name)
-        throw restoreStartedElsewhere({ told: recordedMachine, name });
+        throw restoreStartedElsewhere({ recordedMachine, name });
       const view = await queryEtcd(entry, signal);
       if (view.kind === 'member') return done;
       if (view.kind === 'unclear') return blocked(view.reason);
-      if (view.isTold === true) return blocked(`is starting${view.says === undefined ? '' : `: ${view.says}`}`);
+      if (view.isBootstrapping === true)
+        return blocked(`is starting${view.says === undefined ? '' : `: ${view.says}`}`);
       const memory = { machine: name };
       return todo(view.says ?? 'is waiting for bootstrap', { found: entry, memory, untouched: true });
     },

@@ -25,7 +25,7 @@ describe('restorePlan', () => {
           silence: {
             isKubernetesDown: true,
             ...{ name: 'cp-2', addresses: () => [], isIt: () => true },
-            ...{ look: fail, kube: fail, clock: new VirtualClock() },
+            ...{ inspect: fail, kube: fail, clock: new VirtualClock() },
           },
           removed: { isNoted: () => false, note: fail },
         },

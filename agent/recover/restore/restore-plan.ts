@@ -65,7 +65,7 @@ export function restorePlan({
   };
   const held = pauseControllers(kube, [bootstrapped.id]);
   const joined = others.map(({ name }) =>
-    waitForVotingMember(name, { after: [bootstrapped.id], ask: (signal) => etcdCluster(living, signal) }),
+    waitForVotingMember(name, { after: [bootstrapped.id], queryEtcd: (signal) => etcdCluster(living, signal) }),
   );
   const api = checkApi({ kube, after: [bootstrapped.id, ...joined.map(({ id }) => id)] });
   // One worker at a time, so that the replicas of a workload do not restart together.

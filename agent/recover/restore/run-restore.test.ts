@@ -67,7 +67,7 @@ async function withLostQuorum() {
           options: { ...open.options, stateDirectory, identityPath, gateOverrides, readOnly },
         } as unknown as OpenRack,
         { approval: { ...approval, confirm: [rack.spec.name] }, discoveryTimeout, overrides: [] },
-        open.memory.restore.stage() === undefined ? 'anew' : 'go-on',
+        open.memory.restore.stage() === undefined ? 'start' : 'resume',
       );
     return rack.run(command, 'cp-1', afterStep).catch((thrown: unknown) => {
       if (recordsLeft > 0) throw thrown;

@@ -11,7 +11,7 @@ import { proposeRestOfRestore, proposeRestore } from './propose-restore.ts';
  * Restores etcd from a backup, resuming an earlier run if there is one. Installs a new machine first if no control
  * plane is left.
  */
-export async function runRestore(rack: OpenRack, policy: AddPolicy, how: 'anew' | 'go-on'): Promise<RunOutcome> {
+export async function runRestore(rack: OpenRack, policy: AddPolicy, how: 'start' | 'resume'): Promise<RunOutcome> {
   let states = await classifyControlPlanes(rack, policy.discoveryTimeout);
   if (rack.options.pause.aborted) return { kind: 'interrupted' };
   if (states.living.every(({ name }) => rack.memory.installOf(name).isUncertain)) {
@@ -20,8 +20,8 @@ export async function runRestore(rack: OpenRack, policy: AddPolicy, how: 'anew' 
     states = await classifyControlPlanes(rack, policy.discoveryTimeout);
   }
   // A removed machine that is running again has the old data and can never join.
-  const [first, ...others] = states.living.filter(({ name }) => how === 'anew' || !isRemoved(rack, name));
+  const [first, ...others] = states.living.filter(({ name }) => how === 'start' || !isRemoved(rack, name));
   if (first === undefined) throw noControlPlaneReachable(undefined);
-  const propose = how === 'anew' ? proposeRestore : proposeRestOfRestore;
+  const propose = how === 'start' ? proposeRestore : proposeRestOfRestore;
   return runProposal(rack, await propose(rack, { living: [first, ...others], dead: states.dead }, policy.approval));
 }

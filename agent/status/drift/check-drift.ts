@@ -53,7 +53,7 @@ export async function checkDrift(
     return use(client).finally(() => client.close());
   };
   const read = readTalos(secrets, { pool, known: facts });
-  const find = machineFinder({ spec, rack: () => rack, look: read });
+  const find = machineFinder({ spec, rack: () => rack, inspect: read });
   const memory = rackMemory(journal);
   try {
     const bundle = await secretsForRendering(spec, secrets, ({ address }, use) => withClient(address, use));

@@ -90,12 +90,12 @@ function wiperOf(node: Node) {
         },
       }) as unknown as MachineDiskObservation,
     talos: ((_entry, use) => use(client as never)) as DiskWiperDeps['talos'],
-    agent: { look: viaAgent, empty: viaAgent },
+    agent: { inspect: viaAgent, empty: viaAgent },
   });
   /** Inspects sdb and tries to wipe what was shown, even if the inspection objected. */
   const wipe = async (meanwhile = () => {}) => {
     const names = [{ serial: 'sdb' }];
-    const shown = await wiper.look('n1', names);
+    const shown = await wiper.inspect('n1', names);
     meanwhile();
     const { obstacles } = await wiper.empty(
       'n1',

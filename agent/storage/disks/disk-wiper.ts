@@ -13,10 +13,10 @@ export interface DiskWiperDeps {
   readonly spec: RackSpec;
   readonly inspect: (entry: MachineSpec, signal: AbortSignal) => Promise<MachineDiskObservation>;
   readonly talos: <T>(entry: MachineSpec, use: (client: WipeClient) => Promise<T>) => Promise<T>;
-  readonly agent: Pick<NodeAgentClient, 'look' | 'empty'>;
+  readonly agent: Pick<NodeAgentClient, 'inspect' | 'empty'>;
 }
 
-export interface DiskWiper extends Pick<NodeAgentClient, 'look' | 'empty'> {
+export interface DiskWiper extends Pick<NodeAgentClient, 'inspect' | 'empty'> {
   /** Whether the disks of this machine were refused only because the rack has no node agent. */
   lacksAgent(node: string): boolean;
 }
@@ -92,8 +92,8 @@ export function diskWiper({ spec, inspect, talos, agent }: DiskWiperDeps): DiskW
   });
   return {
     lacksAgent: (node) => withoutAgent.has(node),
-    async look(node, names, signal) {
-      if (usesAgent.get(node)) return agent.look(node, names, signal);
+    async inspect(node, names, signal) {
+      if (usesAgent.get(node)) return agent.inspect(node, names, signal);
       const plan = await withPlan(node, names, signal);
       const needsAgent = plan.unsupported.length > 0;
       if (!usesAgent.has(node)) {
@@ -101,7 +101,7 @@ export function diskWiper({ spec, inspect, talos, agent }: DiskWiperDeps): DiskW
           if (plan.obstacles.length === 0) withoutAgent.add(node);
         } else usesAgent.set(node, needsAgent);
       }
-      return usesAgent.get(node) ? agent.look(node, names, signal) : responseOf(plan);
+      return usesAgent.get(node) ? agent.inspect(node, names, signal) : responseOf(plan);
     },
     async empty(node, names, approved, signal) {
       if (usesAgent.get(node)) return agent.empty(node, names, approved, signal);

@@ -27,7 +27,7 @@ export type DiskContentsResult =
 export async function readDiskContents(
   entry: MachineSpec,
   observation: MachineDiskObservation,
-  agent: Pick<NodeAgentClient, 'look'>,
+  agent: Pick<NodeAgentClient, 'inspect'>,
   signal: AbortSignal,
 ): Promise<DiskContentsResult> {
   const { name } = entry;
@@ -43,14 +43,14 @@ export async function readDiskContents(
 
   const activeGroups = [...pools.map(({ group }) => group), ...wanted.map((one) => groupOf('local', one.name))];
   const names = known.disks.map(({ id }) => diskNameOf(id));
-  const all = await agent.look(name, names, signal);
+  const all = await agent.inspect(name, names, signal);
   const old = all.disks
     .filter(({ groups }) => !groups.some((group) => activeGroups.includes(group)))
     .map((disk) => disk.name);
   if (all.disks.length < names.length) return { kind: 'refused', reasons: all.obstacles };
   if (old.length === 0) return { kind: 'pooled', pools: [...new Set(all.disks.flatMap(({ groups }) => groups))] };
   // Inspect again without the disks of active pools: those are in use, which must not block wiping the others.
-  const { disks, obstacles } = old.length === names.length ? all : await agent.look(name, old, signal);
+  const { disks, obstacles } = old.length === names.length ? all : await agent.inspect(name, old, signal);
   if (obstacles.length > 0) return { kind: 'refused', reasons: obstacles };
   return {
     kind: 'known',

@@ -42,7 +42,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
       const inspect = diskInspector(rack);
       const agent = nodeAgentClient(spec, rack.cluster.kube, rack.ports.clock);
       const wiper = diskWiper({ spec, inspect, agent, talos: rack.cluster.talos });
-      const deps = { look: inspect, agent: wiper };
+      const deps = { inspect, agent: wiper };
       const found = new Map<string, DiskContentsResult>();
       const inspections = machines.map((entry) =>
         inspectDisksStep(entry, deps, answerTimeout, (disks) => found.set(entry.name, disks)),
@@ -72,7 +72,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
             throw noNodeAgent({ rack: spec.name, why: `${held.entry.name}: ${held.reasons.join('; ')}` });
           throw disksInUse({ name: held.entry.name, reasons: held.reasons });
         },
-        ask: () => requestApproval(view, names, approval),
+        approve: () => requestApproval(view, names, approval),
         assumed: 'flags' as const,
         plan: () => plan,
         done: `the data disks of ${names.join(', ')} are wiped`,
@@ -84,7 +84,7 @@ export const storageWipe = ({ only, approval, answerTimeout }: StorageWipeOption
 /** A read-only step that runs before planning: reads the contents of the disks. */
 const inspectDisksStep = (
   entry: MachineSpec,
-  { look, agent }: Pick<WipeDisksOptions, 'look' | 'agent'>,
+  { inspect, agent }: Pick<WipeDisksOptions, 'inspect' | 'agent'>,
   timeout: Millis,
   report: (disks: DiskContentsResult) => void,
 ): Step => ({
@@ -95,7 +95,7 @@ const inspectDisksStep = (
   timeout,
   turn: { of: 'held-disks', limit: 10 },
   async check(_past, signal) {
-    const disks = await readDiskContents(entry, await look(entry, signal), agent, signal);
+    const disks = await readDiskContents(entry, await inspect(entry, signal), agent, signal);
     if (disks.kind === 'unclear') return blocked(disks.reason);
     report(disks);
     return done;

@@ -35,7 +35,7 @@ function machine(pools: readonly string[] = []) {
     },
   });
   const agent = {
-    look: (_node: string, ...args: [Parameters<typeof inspectNodeDisks>[1], unknown?]) =>
+    inspect: (_node: string, ...args: [Parameters<typeof inspectNodeDisks>[1], unknown?]) =>
       inspectNodeDisks(world, args[0]),
     empty: (_node: string, ...args: [Parameters<typeof inspectNodeDisks>[1], readonly string[], unknown?]) =>
       wipeNodeDisks(world, args[0], args[1]),
@@ -44,25 +44,25 @@ function machine(pools: readonly string[] = []) {
     const found = await readDiskContents(entry, await inspect(), agent, signal);
     return found.kind === 'known' ? found.disks : [];
   };
-  return { disk, look: inspect, agent, held };
+  return { disk, inspect, agent, held };
 }
 
 describe('wipeDisks', () => {
   it('removes the volume group, wipes the disk and is done once the agent finds it empty', async () => {
-    const { disk, look: inspect, agent, held } = machine();
+    const { disk, inspect, agent, held } = machine();
     const approved = await held();
     expect(approved).toMatchObject([
       { id: 'serial OLD', held: { holds: expect.arrayContaining([mentioning('old', 'data')]) as unknown } },
     ]);
-    const step = wipeDisks({ entry, approved, look: inspect, agent });
+    const step = wipeDisks({ entry, approved, inspect, agent });
     await applyStep(step);
     expect([disk.signatures, disk.isActive]).toEqual([[], false]);
     expect(await step.check(past, signal)).toEqual({ kind: 'done' });
   });
 
   it('does not wipe contents that appeared after approval', async () => {
-    const { disk, look: inspect, agent, held } = machine();
-    const step = wipeDisks({ entry, approved: await held(), look: inspect, agent });
+    const { disk, inspect, agent, held } = machine();
+    const step = wipeDisks({ entry, approved: await held(), inspect, agent });
     const more: Signature = { partition: 0, name: 'ext4' };
     disk.signatures = [...disk.signatures, more];
     await expect(step.check(past, signal)).rejects.toMatchObject({ code: 'agent/disks-hold-more' });

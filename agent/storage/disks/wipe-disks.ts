@@ -12,12 +12,12 @@ export interface WipeDisksOptions {
   /** The disks and contents that the operator agreed to destroy. */
   readonly approved: readonly NonEmptyDataDisk[];
   /** Reads the current state from Talos, Kubernetes and LINSTOR. */
-  readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<MachineDiskObservation>;
-  readonly agent: Pick<NodeAgentClient, 'look' | 'empty'>;
+  readonly inspect: (entry: MachineSpec, signal: AbortSignal) => Promise<MachineDiskObservation>;
+  readonly agent: Pick<NodeAgentClient, 'inspect' | 'empty'>;
 }
 
 /** Wipes the data disks of a machine, after removing leftover volume groups and arrays. */
-export const wipeDisks = ({ entry, approved, look: inspect, agent }: WipeDisksOptions): Step =>
+export const wipeDisks = ({ entry, approved, inspect, agent }: WipeDisksOptions): Step =>
   defineStep<readonly NonEmptyDataDisk[]>({
     id: `wipe-disks/${entry.name}`,
     title: `Wipe the data disks of ${entry.name}`,
@@ -56,7 +56,7 @@ export const wipeDisks = ({ entry, approved, look: inspect, agent }: WipeDisksOp
 const marksOf = (disks: readonly NonEmptyDataDisk[]) => disks.flatMap(({ held }) => held.marks);
 
 /** Guards against wiping a LINSTOR pool: without volumes it looks like an unused leftover volume group. */
-const noPoolGate = (entry: MachineSpec, inspect: WipeDisksOptions['look']): Gate<readonly NonEmptyDataDisk[]> => ({
+const noPoolGate = (entry: MachineSpec, inspect: WipeDisksOptions['inspect']): Gate<readonly NonEmptyDataDisk[]> => ({
   id: 'no-pool',
   title: 'LINSTOR has no pool on these disks',
   isFinal: true,

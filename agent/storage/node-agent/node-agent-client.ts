@@ -26,7 +26,7 @@ import { type NodeReport, nodeReport } from './node-report.ts';
  */
 export interface NodeAgentClient {
   /** Reports the contents of these disks and what prevents wiping them. Read-only. */
-  look(node: string, disks: readonly DiskName[], signal?: AbortSignal): Promise<DisksResponse>;
+  inspect(node: string, disks: readonly DiskName[], signal?: AbortSignal): Promise<DisksResponse>;
   /** Wipes the disks, irreversibly. `approved` holds the `marks` that the operator was shown. */
   empty(
     node: string,
@@ -90,7 +90,7 @@ export function nodeAgentClient(
     });
   };
   return {
-    look: (node, disks, signal) => runCommand(node, { do: 'look', disks: [...disks] }, disksResponse, signal),
+    inspect: (node, disks, signal) => runCommand(node, { do: 'look', disks: [...disks] }, disksResponse, signal),
     empty: (node, disks, approved, signal) =>
       runCommand(node, { do: 'empty', disks: [...disks], approved: [...approved] }, disksResponse, signal),
     compare: (node, pool, disks, signal) =>

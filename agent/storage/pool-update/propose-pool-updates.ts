@@ -28,7 +28,7 @@ export async function proposePoolUpdates(
 ): Promise<PoolUpdates | { readonly early: RunOutcome }> {
   const { spec } = rack.options.rackFile;
   if (spec.nodeAgent === undefined) return { planned: [], steps: [] };
-  const deps = { look: diskInspector(rack), agent };
+  const deps = { inspect: diskInspector(rack), agent };
   const found = new Map<MachinePool, PoolChange>();
   const inspections = pools.map(
     (of): Step => ({
@@ -37,7 +37,7 @@ export async function proposePoolUpdates(
       machine: of.entry.name,
       ...{ after: [], timeout, turn: { of: 'pool-disks', limit: 10 } },
       async check(_past, signal) {
-        const change = await readPoolChange(of, await deps.look(of.entry, signal), deps.agent, signal);
+        const change = await readPoolChange(of, await deps.inspect(of.entry, signal), deps.agent, signal);
         if (change.kind === 'unclear') return blocked(change.reason);
         found.set(of, change);
         return done;

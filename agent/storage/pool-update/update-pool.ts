@@ -20,12 +20,12 @@ export interface UpdatePoolOptions {
   readonly of: MachinePool;
   /** The change that the operator approved. */
   readonly approved: KnownPoolChange;
-  readonly look: (entry: MachineSpec, signal: AbortSignal) => Promise<DiskObservation>;
+  readonly inspect: (entry: MachineSpec, signal: AbortSignal) => Promise<DiskObservation>;
   readonly agent: Pick<NodeAgentClient, 'compare' | 'arrange'>;
 }
 
 /** Changes a pool to use exactly the disks that `storage` selects. Its volumes stay online. */
-export const updatePoolStep = ({ of, of: { entry, pool }, approved, look, agent }: UpdatePoolOptions): Step =>
+export const updatePoolStep = ({ of, of: { entry, pool }, approved, inspect, agent }: UpdatePoolOptions): Step =>
   defineStep<KnownPoolChange>({
     id: poolStepId('arrange-pool', of),
     title: `Update pool ${pool.name} on ${entry.name}: ${describePoolChange(approved) || 'match the rack file'}`,
@@ -36,7 +36,7 @@ export const updatePoolStep = ({ of, of: { entry, pool }, approved, look, agent 
     turn: { of: 'arrange-pool', limit: 1 },
     async check(_past, signal) {
       const { name } = entry;
-      const now = await readPoolChange(of, await look(entry, signal), agent, signal);
+      const now = await readPoolChange(of, await inspect(entry, signal), agent, signal);
       if (now.kind === 'unclear') return blocked(now.reason);
       if (now.kind === 'refused') throw poolNotUpdated({ name, reasons: now.reasons });
       if (isPoolUpToDate(now)) return done;

@@ -24,7 +24,7 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
   const files = new MemoryFiles();
   const clock = new VirtualClock();
   const waited: string[] = [];
-  const machine = { disk: vdb, looks: 0, onLook: (_poll: number): void => undefined, onCreate: async () => {} };
+  const machine = { disk: vdb, polls: 0, onPoll: (_poll: number): void => undefined, onCreate: async () => {} };
   const run = async () => {
     const [pause, stop] = [new AbortController().signal, new AbortController().signal];
     const step = createPoolStep({
@@ -33,8 +33,8 @@ function desk({ approved = 'serial D1', linstor = new RecordedLinstor() } = {}) 
       isLocal: false,
       approved: [{ disk: vdb, id: approved as DiskId }],
       clock,
-      async look(_entry, signal) {
-        machine.onLook(++machine.looks);
+      async inspect(_entry, signal) {
+        machine.onPoll(++machine.polls);
         const reportedDisks = await readNodeDisks(linstor.client, 'n1', signal);
         if (reportedDisks === undefined) throw new Error('there is no LINSTOR');
         const signatures = linstor.disk === 'pool' ? ['lvm2-pv'] : machine.disk.signatures;
@@ -86,7 +86,7 @@ describe('createPoolStep', () => {
 
   it('rechecks right before the request, because the path may point to another disk by then', async () => {
     const { run, machine, linstor } = desk();
-    machine.onLook = (inspect) => {
+    machine.onPoll = (inspect) => {
       if (inspect === 2) machine.disk = { ...vdb, signatures: ['xfs'] };
     };
     expect([await run(), linstor.orders]).toEqual(['agent/disks-not-free', 0]);

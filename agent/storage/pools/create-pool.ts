@@ -13,7 +13,7 @@ export interface CreatePoolOptions extends MachinePool {
   /** The disks that the operator approved. Empty for a blocked machine. */
   readonly approved: readonly DataDisk[];
   /** Reads the current state from Talos and LINSTOR. */
-  readonly look: (wanted: MachinePool, signal: AbortSignal) => Promise<PoolObservation>;
+  readonly inspect: (wanted: MachinePool, signal: AbortSignal) => Promise<PoolObservation>;
   readonly create: (wanted: MachinePool, disks: readonly DataDisk[], signal: AbortSignal) => Promise<void>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
@@ -22,7 +22,7 @@ export interface CreatePoolOptions extends MachinePool {
  * Creates a storage pool from the approved disks, provided that both Talos and the pool's creator (LINSTOR or the node
  * agent) report them as empty.
  */
-export function createPoolStep({ approved, look: inspect, create, clock, ...wanted }: CreatePoolOptions): Step {
+export function createPoolStep({ approved, inspect, create, clock, ...wanted }: CreatePoolOptions): Step {
   const {
     entry: { name },
     pool,
@@ -61,7 +61,7 @@ export function createPoolStep({ approved, look: inspect, create, clock, ...want
 }
 
 /** Rechecks the disks. LINSTOR takes device paths, and a reboot may assign those to other disks. */
-const disksFreeGate = (wanted: MachinePool, inspect: CreatePoolOptions['look']): Gate<readonly DataDisk[]> => ({
+const disksFreeGate = (wanted: MachinePool, inspect: CreatePoolOptions['inspect']): Gate<readonly DataDisk[]> => ({
   id: 'disks-free',
   title: 'Each approved disk is still empty and at the same path',
   // Cannot be overridden: LINSTOR creates ZFS pools with force, overwriting whatever is there.

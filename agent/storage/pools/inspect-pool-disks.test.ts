@@ -17,11 +17,11 @@ it('refuses a non-empty disk at once, unless LINSTOR may still be creating the p
   const stepOf = (wasRequested: boolean) =>
     inspectPoolDisksStep({
       ...{ entry, pool: barePool(entry.storage), isLocal: false, clock, wasRequested, timeout: minutes(5) },
-      look: async () => ({
+      inspect: async () => ({
         ...{ talos: { ...running, addresses }, linstor: { nodes, pools: [], free: [] } },
         ...{ nodeAddresses: ['10.0.0.1'], elsewhere: new Set<string>() },
       }),
-      tell: ({ kind }) => void reported.push(kind),
+      report: ({ kind }) => void reported.push(kind),
     });
   const check = (step = stepOf(false)) =>
     step.check({ uncertain: false, confirmed: false }, new AbortController().signal);

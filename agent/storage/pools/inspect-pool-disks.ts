@@ -5,22 +5,22 @@ import { evaluatePool, type PoolVerdict } from './evaluate-pool.ts';
 import { type MachinePool, poolStepId } from './machine-pool.ts';
 import { pendingRequestReason, pendingRequestTimer } from './pending-request.ts';
 
-export interface InspectPoolDisksOptions extends MachinePool, Pick<CreatePoolOptions, 'look' | 'clock'> {
+export interface InspectPoolDisksOptions extends MachinePool, Pick<CreatePoolOptions, 'inspect' | 'clock'> {
   readonly timeout: Millis;
   /** An earlier run requested the pool from LINSTOR and did not see the result. */
   readonly wasRequested: boolean;
-  readonly tell: (verdict: PoolVerdict) => void;
+  readonly report: (verdict: PoolVerdict) => void;
 }
 
 /**
  * A read-only step that runs before planning: asks Talos and LINSTOR whether a machine has its pool or can create it.
  */
 export function inspectPoolDisksStep({
-  look,
+  inspect,
   clock,
   timeout,
   wasRequested,
-  tell,
+  report,
   ...wanted
 }: InspectPoolDisksOptions): Step {
   const { entry, pool } = wanted;
@@ -33,11 +33,11 @@ export function inspectPoolDisksStep({
     timeout,
     turn: { of: 'disks', limit: 10 },
     async check(_past, signal) {
-      const verdict = evaluatePool(wanted, await look(wanted, signal));
+      const verdict = evaluatePool(wanted, await inspect(wanted, signal));
       if (verdict.kind === 'unclear') return blocked(verdict.reason);
       // A partly created pool looks like a non-empty disk.
       if (verdict.kind === 'refused' && wasRequested && mayBeCreating()) return blocked(pendingRequestReason);
-      tell(verdict);
+      report(verdict);
       return done;
     },
   };

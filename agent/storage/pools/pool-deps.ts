@@ -17,13 +17,16 @@ const needsNodeAgent = ({ pool, isLocal }: MachinePool) => isLocal || (pool.mirr
 const namesOf = (disks: readonly DataDisk[]) => disks.map(({ id }) => diskNameOf(id));
 
 /** Builds the dependencies of the pool steps from a rack's machines, node agents and LINSTOR. */
-export function poolDeps(rack: OpenRack, agent: NodeAgentClient): Pick<CreatePoolOptions, 'clock' | 'look' | 'create'> {
+export function poolDeps(
+  rack: OpenRack,
+  agent: NodeAgentClient,
+): Pick<CreatePoolOptions, 'clock' | 'inspect' | 'create'> {
   const { cluster, options, ports } = rack;
   const { spec } = options.rackFile;
   const inspect = diskInspector(rack);
   return {
     clock: ports.clock,
-    async look(wanted, signal) {
+    async inspect(wanted, signal) {
       const { entry, pool, isLocal } = wanted;
       const seen = { ...(await inspect(entry, signal)), ...(isLocal && { linstor: undefined }) };
       if (seen.linstor === undefined && !isLocal) throw noLinstor({ rack: spec.name });

@@ -56,9 +56,9 @@ export const storageApply = ({ only, approval, answerTimeout, skipsPoolUpdates }
       const verdicts = new Map<MachinePool, PoolVerdict>();
       const inspections = wanted.map((one) =>
         inspectPoolDisksStep({
-          ...{ ...one, look: deps.look, clock: deps.clock, timeout: answerTimeout },
+          ...{ ...one, inspect: deps.inspect, clock: deps.clock, timeout: answerTimeout },
           wasRequested: rack.journal.pastOf(poolStepId('pool', one)).uncertain,
-          tell: (verdict) => verdicts.set(one, verdict),
+          report: (verdict) => verdicts.set(one, verdict),
         }),
       );
       const early = outcomeOf(await rack.execute(inspections));
@@ -92,7 +92,7 @@ export const storageApply = ({ only, approval, answerTimeout, skipsPoolUpdates }
           const reasons = pools.flatMap((pool) => pool.reasons.map((reason) => of(pool.entry.name) + reason));
           throw disksNotFree({ names, reasons });
         },
-        ask: () => requestApproval(view, [], approval),
+        approve: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
         done: `${describeCreatedPools(fresh) || 'the plan was applied'}; workloads that wait for volumes continue automatically`,

@@ -28,7 +28,7 @@ function nodesIn(situation: string, change = (_node: string, said: string) => sa
     clock: new VirtualClock(),
     read: async () => drbdReading(now.situation),
     satellite: () => Promise.reject(new Error('no satellite pod')),
-    tell: () => Promise.reject(new Error('LINSTOR must not be called')),
+    send: () => Promise.reject(new Error('LINSTOR must not be called')),
     agent: { listen: (node) => readDrbdState(worldOf(node)), link: (node, link) => reconnectDrbd(worldOf(node), link) },
   };
   const reading = drbdReading(situation);

@@ -101,7 +101,7 @@ function connectionSteps(volume: Volume, ends: DrbdStateByNode, deps: RepairDeps
 }
 
 /** Gives a node a diskful replica. `waitForHealthyVolume` waits for the resync. */
-export function addReplicaStep({ resource, node, title, order }: ReplicaChange, { read, tell }: RepairDeps): Step {
+export function addReplicaStep({ resource, node, title, order }: ReplicaChange, { read, send }: RepairDeps): Step {
   // Only one attempt, so that a disk that fails again is not reattached in a loop.
   let wasTried = false;
   return {
@@ -118,7 +118,7 @@ export function addReplicaStep({ resource, node, title, order }: ReplicaChange, 
         : todo('no diskful replica on this node');
     },
     async apply(_found, signal) {
-      await tell(order, signal);
+      await send(order, signal);
       wasTried = true;
     },
   };

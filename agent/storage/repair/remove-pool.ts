@@ -55,7 +55,7 @@ export function removePoolSteps(place: PoolRef, shown: StorageReading, deps: Rep
           : todo(`the replica is in ${what}`);
       },
       gates: [otherReplicasHealthyGate(resource, place, deps)],
-      apply: (_found, signal) => deps.tell(linstorRequests.makeDiskless(resource, node), signal),
+      apply: (_found, signal) => deps.send(linstorRequests.makeDiskless(resource, node), signal),
     }),
   );
   const forget = defineStep({
@@ -63,7 +63,7 @@ export function removePoolSteps(place: PoolRef, shown: StorageReading, deps: Rep
     title: `Remove ${what} from LINSTOR`,
     ...{ machine: node, after: drops.map(({ id }) => id), timeout: minutes(20) },
     check: async (_past, signal) => (isThere(await deps.read(signal)) ? todo('the pool is still registered') : done),
-    apply: (_found, signal) => deps.tell(linstorRequests.deletePool(node, pool), signal),
+    apply: (_found, signal) => deps.send(linstorRequests.deletePool(node, pool), signal),
   });
   return [...drops, forget];
 }

@@ -13,7 +13,7 @@ import { requireStorageReading } from '../read-storage-report.ts';
 export interface RepairDeps {
   /** Reads LINSTOR. Throws `agent/no-linstor` instead of returning an empty reading. */
   readonly read: (signal: AbortSignal) => Promise<StorageReading>;
-  readonly tell: (request: LinstorRequest, signal: AbortSignal) => Promise<void>;
+  readonly send: (request: LinstorRequest, signal: AbortSignal) => Promise<void>;
   readonly satellite: (node: string, signal: AbortSignal) => Promise<SatellitePod>;
   readonly agent: Pick<NodeAgentClient, 'listen' | 'link'>;
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
@@ -24,6 +24,6 @@ export const repairDeps = ({ cluster: { kube }, options, ports: { clock } }: Ope
   clock,
   agent: nodeAgentClient(options.rackFile.spec, kube, clock),
   satellite: (node, signal) => kube((client) => findSatellitePod(client, node, signal)),
-  tell: (request, signal) => kube((client) => sendToLinstor(client, request, signal)),
+  send: (request, signal) => kube((client) => sendToLinstor(client, request, signal)),
   read: (signal) => requireStorageReading(options.rackFile.spec.name, kube, signal),
 });

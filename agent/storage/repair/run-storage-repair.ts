@@ -82,5 +82,5 @@ async function offer(rack: OpenRack, approval: Approval, { plan, losing, ...end 
     plan,
   );
   const confirm = () => requestApproval(view, losing, approval, 'discards volume data on');
-  return runProposal(rack, { ...end, view, ask: confirm, assumed: 'flags', plan: () => plan });
+  return runProposal(rack, { ...end, view, approve: confirm, assumed: 'flags', plan: () => plan });
 }

@@ -55,7 +55,7 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
       );
       const states = new Map<string, ConfigState>();
       const early = outcomeOf(
-        await rack.execute(inspectPlan(deps, requestedMachines, { looks: states, timeout: options.answerTimeout })),
+        await rack.execute(inspectPlan(deps, requestedMachines, { states, timeout: options.answerTimeout })),
       );
       if (early !== undefined) return { early };
       const targets = await configTargets(rack, requestedMachines, states);
@@ -69,8 +69,8 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
       // Nothing to change, so there is no prompt; only record that the machines match the rack file.
       if (steps.length === 0 && !options.readOnly) await rack.execute([remember]);
       const view = await viewConfigPlan(rack, {
-        asked: requestedMachines,
-        looks: states,
+        requestedMachines,
+        states,
         plan: steps.length === 0 ? [] : plan,
       });
       return {
@@ -90,7 +90,7 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
           }
           return undefined;
         },
-        ask: () => requestApproval(view, [], approval),
+        approve: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
         done:
@@ -105,7 +105,7 @@ export const rollOutConfig = (options: ConfigRolloutOptions): RackJob =>
 const inspectPlan = (
   deps: ConfigDeps,
   machines: readonly MachineSpec[],
-  { looks: states, timeout }: { readonly looks: Map<string, ConfigState>; readonly timeout: Millis },
+  { states, timeout }: { readonly states: Map<string, ConfigState>; readonly timeout: Millis },
 ): Plan =>
   machines.map((entry) => ({
     id: `answer/${entry.name}`,
@@ -124,10 +124,14 @@ const inspectPlan = (
 async function viewConfigPlan(
   { options, watch }: OpenRack,
   {
-    asked: requestedMachines,
-    looks: states,
+    requestedMachines,
+    states,
     plan,
-  }: { readonly asked: readonly MachineSpec[]; readonly looks: ReadonlyMap<string, ConfigState>; readonly plan: Plan },
+  }: {
+    readonly requestedMachines: readonly MachineSpec[];
+    readonly states: ReadonlyMap<string, ConfigState>;
+    readonly plan: Plan;
+  },
 ): Promise<PlanView> {
   const spec = { ...options.rackFile.spec, machines: requestedMachines };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);

@@ -106,7 +106,7 @@ function gatesOf(
   policy: KubernetesPolicy,
 ): readonly Gate[] {
   const to = releaseOf(image);
-  const { controlPlanes, cluster, claim, queryEtcd: ask, clock } = deps;
+  const { controlPlanes, cluster, claim, queryEtcd, clock } = deps;
   const others = controlPlanes.filter((one) => one.name !== name);
   const isPod = part !== 'kubelet' && part !== 'kube-proxy';
   return [
@@ -114,7 +114,7 @@ function gatesOf(
     ...(part === 'kube-apiserver' ? [deprecatedApisGate(to, policy, controlPlanes, cluster)] : []),
     ...(isPod ? [peersReadyGate(part, others, cluster)] : []),
     ...(role === 'controlplane'
-      ? [etcdHealthGate({ what: `The upgrade of ${part} to ${to} on ${name}`, ask, clock })]
+      ? [etcdHealthGate({ what: `The upgrade of ${part} to ${to} on ${name}`, queryEtcd, clock })]
       : []),
     nodesReadyGate([name], cluster.kube),
     claim.gate,

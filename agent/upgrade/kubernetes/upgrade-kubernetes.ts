@@ -55,15 +55,15 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       const controlPlanes = installedMachines(rack, []).filter(({ role }) => role === 'controlplane');
       const deps: KubernetesDeps = { ...(await configDeps(rack)), controlPlanes, isOpen };
       const requestedMachines = upgradeOrder(machinesToChange(rack, only), { leader: await etcdLeader(rack) });
-      const seen: Inspection = { looks: new Map(), versions: undefined, manifests: undefined };
+      const seen: Inspection = { states: new Map(), versions: undefined, manifests: undefined };
       const early = outcomeOf(
-        await rack.execute(inspectPlan(deps, { asked: requestedMachines, controlPlanes, seen, timeout })),
+        await rack.execute(inspectPlan(deps, { requestedMachines, controlPlanes, seen, timeout })),
       );
       if (early !== undefined) return { early };
       const targets = requestedMachines
         .map((entry) => ({
           entry,
-          images: selectedComponents(seen.looks.get(entry.name)?.wanted ?? {}, { isAllMachines }),
+          images: selectedComponents(seen.states.get(entry.name)?.wanted ?? {}, { isAllMachines }),
         }))
         .filter(({ images }) => Object.keys(images).length > 0);
       const remember = recordApplied(rack, (path) => path.startsWith('kubernetes.'));
@@ -74,12 +74,12 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
       for (const reason of manifestWarnings(seen.manifests)) options.emit({ type: 'plan.doubted', reason });
       const hasOutdatedManifests = behind.length > 0 && isAllMachines;
       const flagsGate = removedFlagsGate(
-        targets.map(({ entry: { name }, images }) => ({ name, images, config: seen.looks.get(name)?.config ?? '' })),
+        targets.map(({ entry: { name }, images }) => ({ name, images, config: seen.states.get(name)?.config ?? '' })),
       );
       const steps = kubernetesPlan(targets, deps, options, { hasOutdatedManifests, componentGates: [flagsGate] });
       const last = steps.slice(-1).map(({ id }) => id);
       const plan = steps.length === 0 || !isAll ? steps : [...steps, { ...remember, after: last }];
-      const view = await viewKubernetes(rack, { asked: requestedMachines, looks: seen.looks, plan });
+      const view = await viewKubernetes(rack, { requestedMachines, states: seen.states, plan });
       return {
         view: await viewGates(rack, plan, view),
         ensureReady: async () => {
@@ -87,7 +87,7 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
           ensureKubernetesPath(versions.apiServers, version);
           for (const { name } of isAllMachines ? controlPlanes.slice(0, 1) : requestedMachines)
             ensureSkew({ part: isAllMachines ? 'kube-apiserver' : 'kubelet', on: name, to: version }, versions);
-          for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.looks)
+          for (const [name, { observation }] of isAssumed('os', options) ? [] : seen.states)
             ensureSupported(name, observation.version, version);
           const flags = await flagsGate.check(undefined, options.stop);
           if (flags.kind === 'stop' && options.gateOverrides?.has(flagsGate.id) !== true) throw flags.fault;
@@ -95,7 +95,7 @@ export const upgradeKubernetes = (options: KubernetesOptions): RackJob =>
           if (uses.length > 0 && options.deprecatedBecause === undefined) throw deprecatedFault(version, uses);
           return undefined;
         },
-        ask: () => requestApproval(view, [], approval),
+        approve: () => requestApproval(view, [], approval),
         assumed: 'flags' as const,
         plan: () => plan,
         done: `Kubernetes ${version} runs on ${targets.map(({ entry }) => entry.name).join(', ') || 'all machines'}`,
@@ -112,7 +112,7 @@ const selectedComponents = (
 
 interface Inspection {
   manifests: ManifestState | undefined;
-  readonly looks: Map<string, KubernetesState>;
+  readonly states: Map<string, KubernetesState>;
   versions: RunningVersions | undefined;
 }
 
@@ -120,12 +120,12 @@ interface Inspection {
 const inspectPlan = (
   deps: KubernetesDeps,
   {
-    asked: requestedMachines,
+    requestedMachines,
     controlPlanes,
     seen,
     timeout,
   }: {
-    readonly asked: readonly MachineSpec[];
+    readonly requestedMachines: readonly MachineSpec[];
     readonly controlPlanes: readonly MachineSpec[];
     readonly seen: Inspection;
     readonly timeout: Millis;
@@ -152,7 +152,7 @@ const inspectPlan = (
     async check(_past: unknown, signal: AbortSignal) {
       const state = await inspectKubernetes(entry, deps, signal);
       if (typeof state === 'string') return blocked(state);
-      seen.looks.set(entry.name, state);
+      seen.states.set(entry.name, state);
       return done;
     },
   })),
@@ -161,19 +161,19 @@ const inspectPlan = (
 async function viewKubernetes(
   { options, watch }: OpenRack,
   {
-    asked: requestedMachines,
-    looks,
+    requestedMachines,
+    states,
     plan,
   }: {
-    readonly asked: readonly MachineSpec[];
-    readonly looks: ReadonlyMap<string, KubernetesState>;
+    readonly requestedMachines: readonly MachineSpec[];
+    readonly states: ReadonlyMap<string, KubernetesState>;
     readonly plan: Plan;
   },
 ): Promise<PlanView> {
   const spec = { ...options.rackFile.spec, machines: requestedMachines };
   const view = await viewPlan({ spec, rack: watch.rack(), disks: new Map(), checks: [], blocked: new Map() }, plan);
   const withChanges = (machine: PlannedMachine): PlannedMachine => {
-    const { has = {}, wanted = {} } = looks.get(machine.name) ?? {};
+    const { has = {}, wanted = {} } = states.get(machine.name) ?? {};
     const changes = Object.entries(wanted).map(([part, image]) => ({
       document: 'kubernetes',
       path: part,

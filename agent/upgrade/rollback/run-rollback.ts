@@ -131,7 +131,7 @@ async function proposeRollback(
       if (isKubeReachable) await warnOfEvictions(rack, [entry]);
       return undefined;
     },
-    async ask() {
+    async approve() {
       const past = journal.pastOf(rollbackStepId(name));
       if (past.uncertain) return;
       const by = await requestApproval(view, [], options.approval);

@@ -25,7 +25,7 @@ export async function proposeStage(
   return {
     view: { ...(await viewPlan(viewed, plan)), estimatedMinutes: estimatePlan(plan) },
     // No confirmation is needed, because nothing that a machine runs changes.
-    ask: async () => undefined,
+    approve: async () => undefined,
     assumed: undefined,
     plan: () => plan,
     done: `Talos ${target.version} installer pre-pulled on ${machines.map(({ name }) => name).join(', ')}; nothing was upgraded. Talos deletes the image after about an hour`,

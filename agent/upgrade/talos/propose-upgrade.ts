@@ -84,7 +84,7 @@ export async function proposeUpgrade(
     },
     assumed: undefined,
     plan: () => plan,
-    ask: () => approveUpgrade(rack, { view, behind, options }),
+    approve: () => approveUpgrade(rack, { view, behind, options }),
     done: `${machines.map(({ name }) => name).join(', ')} run${machines.length === 1 ? 's' : ''} Talos ${machines.some(({ talos }) => talos !== undefined) ? target.version : systemName(target)}`,
   };
 }

@@ -25,7 +25,7 @@ export interface UpgradeDeps extends HealthDeps {
   readonly backup: Omit<BackupStepOptions, 'after'>;
   readonly recordFailure: RecordFailure;
   readonly recordConfig: RecordConfig;
-  readonly tell: (remark: string) => void;
+  readonly warn: (remark: string) => void;
   /** Whether a machine's upgrade was started and the node has not been returned to service since. */
   readonly wasStarted: (name: string) => boolean;
   readonly hasGoneBack: UpgradeMachineOptions['hasGoneBack'];
@@ -53,7 +53,7 @@ export function upgradeDeps(rack: OpenRack): UpgradeDeps {
       memory: rack.memory,
       secrets: { read: () => secretsForRendering(spec, rack.secrets, rack.cluster.talos) },
     }),
-    tell: (reason) => options.emit({ type: 'plan.doubted', reason }),
+    warn: (reason) => options.emit({ type: 'plan.doubted', reason }),
     wasStarted: (name) => isUpgradeInProgress(journal, name),
     hasGoneBack: (name, observation) => hasGoneBack(journal, name, observation),
   };

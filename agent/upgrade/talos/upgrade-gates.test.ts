@@ -141,7 +141,7 @@ async function blockingGates(when: Partial<World>): Promise<readonly string[]> {
     },
   } as unknown as KubeClient;
   const kube: UseKube = (use) => use(client);
-  const member = { isLearner: false, isHealthy: true, isTold: true };
+  const member = { isLearner: false, isHealthy: true, isResponding: true };
   const members = spec.machines.flatMap(({ name, role }, at) =>
     role === 'controlplane' ? [{ ...member, id: BigInt(at), hostname: name, ...(name === 'cp-3' ? etcd : {}) }] : [],
   );

@@ -35,7 +35,7 @@ function stepsFor(see: () => Partial<TalosObservation>, more: object = {}) {
   const step = (kind: string) => steps.find(({ id }) => id === `${kind}/${entry.name}`)!;
   const evaluate = (kind: string, gate: string) =>
     evaluateGates(step(kind).gates?.filter(({ id }) => id === gate) ?? [], {}, signal);
-  return { clock, frozen: failures, step, ask: evaluate };
+  return { clock, frozen: failures, step, evaluate };
 }
 
 describe.each(['mend', 'settle'])('the %s step, after the new version has responded', (kind) => {
@@ -67,19 +67,19 @@ describe('the upgrade steps of a machine', () => {
   });
 
   it('do not cordon a node that Talos reports as not ready', async () => {
-    const { ask: evaluate } = stepsFor(() => ({ unmetConditions: ['time: time is not synced'] }));
+    const { evaluate } = stepsFor(() => ({ unmetConditions: ['time: time is not synced'] }));
     expect(await evaluate('cordon', 'machine-well')).toEqual({
       kind: 'wait',
       reason: mentioning('cp-1', 'time: time is not synced'),
     });
     const cluster = { talos: async () => [], kube: async () => undefined };
-    expect(await stepsFor(() => ({ unmetConditions: [] }), { cluster }).ask('cordon', 'machine-well')).toMatchObject(
-      pass,
-    );
+    expect(
+      await stepsFor(() => ({ unmetConditions: [] }), { cluster }).evaluate('cordon', 'machine-well'),
+    ).toMatchObject(pass);
   });
 
   it('do not uncordon a node whose default boot entry is not the running one', async () => {
-    const { ask: evaluate } = stepsFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
+    const { evaluate } = stepsFor(() => ({ version: 'v1.13.9' }), { cluster: { talos: async () => entries } });
     expect(await evaluate('uncordon', 'boot-entry')).toMatchObject({ fault: { code: 'agent/other-system-next' } });
   });
 

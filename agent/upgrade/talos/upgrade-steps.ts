@@ -94,7 +94,7 @@ const withGate = (gate: Gate, step: Step): Step => ({ ...step, gates: [gate, ...
  */
 function adaptConfig(
   entry: MachineSpec,
-  { spec, cluster, recordConfig, tell }: UpgradeDeps,
+  { spec, cluster, recordConfig, warn }: UpgradeDeps,
   { find, after }: { readonly find: FindMachine; readonly after: readonly string[] },
 ): Step {
   const adapt = fixKnownIssues({
@@ -102,7 +102,7 @@ function adaptConfig(
     after,
     talos: cluster.talos,
     recordConfig,
-    tell,
+    warn,
   });
   const addsProbe = spec.network.gateway === undefined;
   return {

@@ -25,7 +25,7 @@ export async function agent(path: string, flags: RackFlags, { world, typed }: Cl
       const exitCode = await runRackCommand(
         { path, flags: { ...flags, tui: false }, command: typed, readOnly: false, isAgent: true },
         world,
-        (options) => runAgent({ ...options, look: pollStatus }, world),
+        (options) => runAgent({ ...options, poll: pollStatus }, world),
       );
       const hasYielded = exitCode === 0 || exitCode === 5;
       if (isInterrupted() || !hasYielded) return exitCode;

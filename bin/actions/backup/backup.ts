@@ -32,7 +32,7 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
     const identities = await identitiesOf(place, world);
     const folder = backupFolderOf(place, flags.to, world);
     await world.files.makeDirectory(folder, 0o700);
-    const { talos: ask } = clusterAccess({
+    const { talos: callMember } = clusterAccess({
       spec,
       secrets,
       accessFiles: accessFilesOf(spec, place.directory),
@@ -41,7 +41,7 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
     const interrupt = new AbortController();
     const removeHandler = world.onInterrupt(() => interrupt.abort());
     try {
-      const backup = await backUpEtcd({ spec, ask, identities, folder, signal: interrupt.signal }, world);
+      const backup = await backUpEtcd({ spec, callMember, identities, folder, signal: interrupt.signal }, world);
       printLines(world, [backup.path]);
       printNotice(world, describe(backup));
       const fromFile = spec.backups?.keep ?? {};
@@ -51,7 +51,7 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
           keep: retentionFromFlags(flags) ?? (flags.to === undefined ? fromFile : {}),
           openBucket: () => rackBucket({ ...place, spec }, world),
           ...{ bucketRetention: fromFile, stateDirectory: place.stateDirectory },
-          tell: (what, path) => printNotice(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
+          report: (what, path) => printNotice(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
         },
         world,
       );

@@ -51,7 +51,7 @@ async function requestNetboot(path: string, machine: string, flags: NetbootFlags
       printLines(world, [`A network boot is already pending for ${machine}.`]);
       return 0;
     }
-    if (flags.dryRun !== true) await once.ask(machine);
+    if (flags.dryRun !== true) await once.request(machine);
     printLines(world, [
       `${machine} will boot Talos from the network on its next boot request, then from disk again. Nothing is wiped.`,
     ]);

@@ -46,7 +46,7 @@ export async function apply(
     return runApply(
       {
         ...options,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
         file,
         planFile,

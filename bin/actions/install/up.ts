@@ -19,7 +19,7 @@ export const up = (path: string, flags: UpFlags, { world, typed }: Cli): Promise
     runUp(
       {
         ...options,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
         overrides: flags.override ?? [],
       },

@@ -49,7 +49,7 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     if (world.input.isTTY !== true) throw wizardNeedsTerminal({ name: flags.interface });
     const file = await newRackFile(path, world);
     const place = await provisionalRack(flags, world);
-    const { say: print, ask } = openDialogue(world);
+    const { say: print, readLine } = openDialogue(world);
     const draft = parseDraft(
       await files.readText(`${file}.draft`),
       flags.interface,
@@ -74,7 +74,7 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     const starter = await runWizard(interview, answers, {
       say: print,
       keep: save,
-      ask: (prompt) => ask(prompt, interrupt.signal),
+      readLine: (prompt) => readLine(prompt, interrupt.signal),
     }).finally(removeHandler);
     print('');
     if (starter === undefined) {

@@ -15,7 +15,7 @@ export interface NodeAddFlags extends RackFlags {
 
 /** Maps the flags to the options for adding machines. */
 export const addOptionsFromFlags = (flags: NodeAddFlags, prompt: ApprovalPrompt) => ({
-  approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+  approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
   overrides: flags.override ?? [],
   discoveryTimeout: flags.wait ?? discoveryTimeout,
 });

@@ -18,7 +18,7 @@ export const wipe = (path: string, machine: string, flags: WipeFlags, { world, t
       {
         ...options,
         machine,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
         discoveryTimeout: flags.wait ?? discoveryTimeout,
       },
       world,

@@ -45,9 +45,9 @@ export const platformPush = (
     const own = from === undefined ? undefined : await readUserManifests(resolve(world.workingDirectory, from), world);
     const artifact = await platformArtifact(spec, own);
     const login = await registryLogin(source.url, world);
-    const [wish, { signal }] = [{ ...source, login, prune }, new AbortController()];
-    await pushServiceCharts(spec, wish, world.openHttp, signal);
-    const is = await pushArtifact(artifact, { ...wish, replaceNetwork }, world.openHttp, signal);
+    const [options, { signal }] = [{ ...source, login, prune }, new AbortController()];
+    await pushServiceCharts(spec, options, world.openHttp, signal);
+    const is = await pushArtifact(artifact, { ...options, replaceNetwork }, world.openHttp, signal);
     printLines(world, [
       `${source.url}:${source.tag}@${artifact.manifest.digest}: ${plural(artifact.paths.length, 'file')}, ${is}.`,
     ]);

@@ -16,10 +16,10 @@ export interface TenantNewFlags {
 export const tenantNew = (
   name: string,
   path: string,
-  { out, ...wish }: TenantNewFlags,
+  { out, ...options }: TenantNewFlags,
   world: World,
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
     const { spec } = (await loadRack(path, {}, world)).rackFile;
-    return writeManifests(renderTenant({ name, ...wish }, spec), out, world);
+    return writeManifests(renderTenant({ name, ...options }, spec), out, world);
   });

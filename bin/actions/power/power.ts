@@ -22,9 +22,9 @@ export const power = (
       {
         ...options,
         machines,
-        wish: request,
+        request,
         offlineBecause: flags.offlineVolumes,
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
       },
       world,
     ),

@@ -20,8 +20,8 @@ export const rackPower = (
     runRackPower(
       {
         ...options,
-        ...{ wish: direction, gateOverrides: new Map(flags.override) },
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+        ...{ direction, gateOverrides: new Map(flags.override) },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
       },
       world,
     ),

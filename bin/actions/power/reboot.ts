@@ -7,7 +7,7 @@ import type { RollbackFlags } from '../upgrade/rollback.ts';
 export type RebootFlags = Omit<RollbackFlags, 'bootMenu'>;
 
 export const reboot = (path: string, machine: string, flags: RebootFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, ask) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
     runRebootNode(
       {
         ...options,
@@ -15,7 +15,7 @@ export const reboot = (path: string, machine: string, flags: RebootFlags, { worl
         gateOverrides: new Map(flags.override),
         outageBecause: flags.outage,
         offlineBecause: flags.offlineVolumes,
-        approval: { yes: flags.yes, confirm: [], ask },
+        approval: { yes: flags.yes, confirm: [], prompt },
       },
       world,
     ),

@@ -17,7 +17,7 @@ export const storageApply = (path: string, flags: StorageApplyFlags, { world, ty
       {
         ...options,
         only: flags.machine ?? [],
-        approval: { yes: flags.yes, confirm: [], ask: prompt },
+        approval: { yes: flags.yes, confirm: [], prompt },
         answerTimeout: flags.wait ?? minutes(5),
       },
       world,

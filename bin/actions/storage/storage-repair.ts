@@ -9,5 +9,5 @@ export interface StorageRepairFlags extends Omit<StorageWipeFlags, 'machine'>, O
 export const storageRepair = (path: string, flags: StorageRepairFlags, { world, typed }: Cli): Promise<ExitCode> =>
   runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) => {
     const { discard, giveUp, yes, confirm = [] } = flags;
-    return runStorageRepair({ ...options, discard, giveUp, approval: { yes, confirm, ask: prompt } }, world);
+    return runStorageRepair({ ...options, discard, giveUp, approval: { yes, confirm, prompt } }, world);
   });

@@ -15,7 +15,7 @@ export const storageWipe = (path: string, flags: StorageWipeFlags, { world, type
       {
         ...options,
         only: flags.machine ?? [],
-        approval: { yes: flags.yes, confirm: flags.confirm ?? [], ask: prompt },
+        approval: { yes: flags.yes, confirm: flags.confirm ?? [], prompt },
         answerTimeout: flags.wait ?? minutes(10),
       },
       world,

@@ -27,7 +27,7 @@ export const rollback = (
         gateOverrides: new Map(flags.override),
         outageBecause: flags.outage,
         offlineBecause: flags.offlineVolumes,
-        approval: { yes: flags.yes, confirm: [], ask: prompt },
+        approval: { yes: flags.yes, confirm: [], prompt },
         answerTimeout: flags.wait ?? minutes(5),
       },
       world,

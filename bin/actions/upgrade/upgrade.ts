@@ -47,6 +47,6 @@ export const upgradeOptionsFromFlags = (flags: UpgradeFlags, prompt: ApprovalPro
   through: flags.through,
   overwriteBecause: flags.overwriteEdits,
   deprecatedBecause: flags.deprecatedApis,
-  approval: { yes: flags.yes, confirm: [], ask: prompt },
+  approval: { yes: flags.yes, confirm: [], prompt },
   answerTimeout: flags.wait ?? minutes(5),
 });

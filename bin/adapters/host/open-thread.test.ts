@@ -17,8 +17,8 @@ describe('openThread', () => {
   afterEach(() => thread.close());
 
   it('matches responses to concurrent requests and rejects pending ones on close', async () => {
-    const open = thread.ask('never').catch(String);
-    expect(await Promise.all([thread.ask(1), thread.ask(2n)])).toEqual([
+    const open = thread.request('never').catch(String);
+    expect(await Promise.all([thread.request(1), thread.request(2n)])).toEqual([
       new Map([['asked', 1]]),
       new Map([['asked', 2n]]),
     ]);
@@ -28,18 +28,18 @@ describe('openThread', () => {
 
   it('does not block the main thread', async () => {
     const gate = new Int32Array(new SharedArrayBuffer(4));
-    const blocked = thread.ask(gate);
+    const blocked = thread.request(gate);
     while (Atomics.notify(gate, 0) === 0) await new Promise(setImmediate);
     expect(await blocked).toBe('ok');
   });
 
   it('propagates thrown errors and responses that cannot be cloned', async () => {
-    await expect(thread.ask('throw')).rejects.toThrow('no such thing');
-    await expect(thread.ask('function')).rejects.toThrow(/could not be cloned/);
+    await expect(thread.request('throw')).rejects.toThrow('no such thing');
+    await expect(thread.request('function')).rejects.toThrow(/could not be cloned/);
   });
 
   it('reports why the worker died and restarts it on the next request', async () => {
-    await expect(thread.ask('die')).rejects.toThrow('out of luck');
-    expect(await thread.ask(3)).toEqual(new Map([['asked', 3]]));
+    await expect(thread.request('die')).rejects.toThrow('out of luck');
+    expect(await thread.request(3)).toEqual(new Map([['asked', 3]]));
   });
 });

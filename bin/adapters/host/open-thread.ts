@@ -3,7 +3,7 @@ import { parentPort, Worker } from 'node:worker_threads';
 /** A worker thread that handles concurrent requests. Requests and responses are cloned, so both must be plain data. */
 export interface Thread {
   /** Rejects with the error thrown in the worker, or if the worker exits before it responds. */
-  ask(question: unknown): Promise<unknown>;
+  request(question: unknown): Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -36,7 +36,7 @@ export function openThread(module: URL): Thread {
       });
   };
   return {
-    ask: async (question) => {
+    request: async (question) => {
       const [id, pending] = [nextId++, Promise.withResolvers<unknown>()];
       worker ??= start();
       worker.postMessage({ id, question });

@@ -30,12 +30,12 @@ export const addPowerCommand: AddCommand = (program, cli) => {
     'accept that volumes are unavailable while the machines are off',
     parseReason,
   ] as const;
-  for (const [wish, description] of powerActions)
-    withPlanOptions(wish === 'on' ? add(wish) : withOutageOption(add(wish)).option(...offlineVolumes))
+  for (const [request, description] of powerActions)
+    withPlanOptions(request === 'on' ? add(request) : withOutageOption(add(request)).option(...offlineVolumes))
       .description(description)
       .action(async (words: readonly string[], flags: PowerFlags, command: Command) => {
         const { power: run } = await import('../../actions/power/power.ts');
-        cli.end(await run(wish, ...requireMachines(words, command), flags, cli));
+        cli.end(await run(request, ...requireMachines(words, command), flags, cli));
       });
   add('identify')
     .description('Blink the identify LED of machines')

@@ -8,14 +8,14 @@ import { withPlanOptions } from '../node/node-command.ts';
 /** `rackwright rack off|on`: powers a whole rack off or on in dependency order. */
 export const addRackCommand: AddCommand = (program, cli) => {
   const rack = program.command('rack').description('Shut down or start up a whole rack');
-  for (const [wish, description] of powerActions)
-    withPlanOptions(wish === 'off' ? withOutageOption(rack.command(wish)) : rack.command(wish))
+  for (const [direction, description] of powerActions)
+    withPlanOptions(direction === 'off' ? withOutageOption(rack.command(direction)) : rack.command(direction))
       .argument('[rack-file]', 'path to the rack file', defaultRackFile)
       .description(description)
       .option('--override <gate=reason>', 'override a gate, with a reason (repeatable)', collectGate)
       .action(async (path: string, flags: RackPowerFlags) => {
         const { rackPower } = await import('../../actions/power/rack-power.ts');
-        cli.end(await rackPower(wish, path, flags, cli));
+        cli.end(await rackPower(direction, path, flags, cli));
       });
 };
 

@@ -123,7 +123,7 @@ export async function runRackCommand(
       pause,
       stop,
     };
-    return await run(options, (plan, asked) => renderer.confirmPlan(plan, asked, pause));
+    return await run(options, (plan, confirmation) => renderer.confirmPlan(plan, confirmation, pause));
   } catch (thrown) {
     const fault = faultFrom(thrown);
     // If another run holds the lock, suggest watching it.

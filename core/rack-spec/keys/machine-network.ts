@@ -18,7 +18,7 @@ const linkSelector = z
     driver: z.string().min(1).optional().describe('Kernel driver, such as mlx5_core.'),
     minSpeedMbps: z.number().positive().optional().describe('Minimum current link speed in Mbit/s.'),
   })
-  .refine((selector) => Object.values(selector).some((wish) => wish !== undefined), {
+  .refine((selector) => Object.values(selector).some((value) => value !== undefined), {
     error: 'must name at least one of mac, name, driver, minSpeedMbps',
   });
 

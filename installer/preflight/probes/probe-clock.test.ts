@@ -46,7 +46,7 @@ describe('readClock', () => {
   it("compares the machine's clock with this computer when it reaches no NTP server", async () => {
     const { read, isOpen } = setUp(true);
     expect(await read()).toMatchObject({
-      kind: 'told',
+      kind: 'measured',
       aheadOfUs: 60_000,
       itsServer: { why: expect.stringContaining('server misbehaving') as string },
     });
@@ -55,7 +55,7 @@ describe('readClock', () => {
 
   it('reports the clock as unknown when the machine cannot reach this computer either', async () => {
     const { read, isOpen } = setUp(false);
-    expect(await read()).toMatchObject({ kind: 'untold' });
+    expect(await read()).toMatchObject({ kind: 'unknown' });
     expect(isOpen()).toBe(false);
   });
 });

@@ -32,7 +32,7 @@ export async function probeClock(
       client.close();
     }
   } catch (thrown) {
-    return { clock: { kind: 'untold', why: faultFrom(thrown).message } };
+    return { clock: { kind: 'unknown', why: faultFrom(thrown).message } };
   }
 }
 
@@ -62,12 +62,12 @@ export async function readClock(
   } catch (thrown) {
     const { message: why } = faultFrom(thrown);
     const localServer = await openTimeServer(ports).catch(() => undefined);
-    if (localServer === undefined) return { kind: 'untold', why };
+    if (localServer === undefined) return { kind: 'unknown', why };
     try {
       const { kind, aheadOfUs, roundTrip } = await measureOffset(client, localServer.name, ports, signal);
       return { kind, aheadOfUs, roundTrip, itsServer: { why } };
     } catch {
-      return { kind: 'untold', why };
+      return { kind: 'unknown', why };
     } finally {
       await localServer.close();
     }
@@ -88,7 +88,7 @@ async function measureOffset(
   const { server, ahead, local } = await client.time(other, { signal });
   const after = clock.now().getTime();
   return {
-    kind: 'told' as const,
+    kind: 'measured' as const,
     aheadOfUs: local - (before + after) / 2,
     roundTrip: after - before,
     server,

@@ -23,14 +23,14 @@ function registry(answers: Record<string, Partial<HttpResult>>) {
     if (answer === undefined) throw unreachable({ url });
     return { status: 200, headers: {}, text: '', ...answer };
   };
-  return { ask: fetchAnswer, asked: requests };
+  return { fetchAnswer, asked: requests };
 }
 
 const at = (base: string) => `HEAD ${base}/siderolabs/installer/manifests/v1.13.9`;
 
 describe('probeImage', () => {
   it("queries the image's registry and returns the digest", async () => {
-    const { ask: fetchAnswer } = registry({
+    const { fetchAnswer } = registry({
       [at('https://ghcr.io/v2')]: { headers: { 'docker-content-digest': 'sha256:1' } },
     });
     expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({ kind: 'there', digest: 'sha256:1' });
@@ -38,7 +38,7 @@ describe('probeImage', () => {
 
   it('logs in at a mirror that asks, and sends its login to no other host', async () => {
     const basic = `Basic ${btoa('robot:secret')}`;
-    const { ask: fetchAnswer, asked: requests } = registry({
+    const { fetchAnswer, asked: requests } = registry({
       [at('https://mirror.lab:5000/v2')]: { status: 401, headers: { 'www-authenticate': 'Basic realm="lab"' } },
       [`${at('https://mirror.lab:5000/v2')} ${basic}`]: { status: 404 },
       [at('https://ghcr.io/v2')]: { status: 401 },
@@ -52,7 +52,7 @@ describe('probeImage', () => {
   it('fetches an anonymous token and retries with it', async () => {
     const challenge =
       'Bearer realm="https://ghcr.io/token",service="ghcr.io",scope="repository:siderolabs/installer:pull"';
-    const { ask: fetchAnswer, asked: requests } = registry({
+    const { fetchAnswer, asked: requests } = registry({
       [at('https://ghcr.io/v2')]: { status: 401, headers: { 'www-authenticate': challenge } },
       ['GET https://ghcr.io/token?service=ghcr.io&scope=repository%3Asiderolabs%2Finstaller%3Apull']: {
         text: '{"token":"t"}',
@@ -71,9 +71,7 @@ describe('probeImage', () => {
     ['access is denied', { status: 403 }, mentions('ghcr.io', 403)],
     ['the challenge is not understood', { status: 401, headers: { 'www-authenticate': 'Basic realm="x"' } }, /401/],
   ])('is inconclusive when %s', async (_what, answer, why) => {
-    const { ask: fetchAnswer } = registry(
-      Object.keys(answer).length === 0 ? {} : { [at('https://ghcr.io/v2')]: answer },
-    );
+    const { fetchAnswer } = registry(Object.keys(answer).length === 0 ? {} : { [at('https://ghcr.io/v2')]: answer });
     const found = await probeImage(image, undefined, fetchAnswer, never);
     expect(found).toMatchObject({ kind: 'unasked', why: expect.stringMatching(why) as string });
   });
@@ -83,16 +81,16 @@ describe('probeImage', () => {
       mirrors: { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000'], fallback } },
     });
     const there = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
-    expect(await probeImage(image, mirrors(true), there.ask, never)).toEqual({ kind: 'there' });
+    expect(await probeImage(image, mirrors(true), there.fetchAnswer, never)).toEqual({ kind: 'there' });
     expect(there.asked).toHaveLength(1);
     const gone = registry({ [at('http://10.0.0.5:5000/v2')]: { status: 404 }, [at('https://ghcr.io/v2')]: {} });
-    expect(await probeImage(image, mirrors(true), gone.ask, never)).toEqual({ kind: 'there' });
-    expect(await probeImage(image, mirrors(false), gone.ask, never)).toMatchObject({ kind: 'missing' });
+    expect(await probeImage(image, mirrors(true), gone.fetchAnswer, never)).toEqual({ kind: 'there' });
+    expect(await probeImage(image, mirrors(false), gone.fetchAnswer, never)).toMatchObject({ kind: 'missing' });
   });
 
   it('appends /v2 to a mirror endpoint only when it lacks it, as Talos does', async () => {
     const mirrors = { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000/v2/'], fallback: false } };
-    const { ask: fetchAnswer } = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
+    const { fetchAnswer } = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
     expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toEqual({ kind: 'there' });
   });
 });

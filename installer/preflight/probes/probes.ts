@@ -13,13 +13,13 @@ export type AddressAnswer =
 export type ClockReading =
   /** All values are in milliseconds. `roundTrip` is the duration of the request. */
   | {
-      readonly kind: 'told';
+      readonly kind: 'measured';
       readonly aheadOfUs: number;
       readonly roundTrip: number;
       /** The offset from the machine's NTP server, or the reason why it is unknown. */
       readonly itsServer: { readonly name: string; readonly ahead: number } | { readonly why: string };
     }
-  | { readonly kind: 'untold'; readonly why: string };
+  | { readonly kind: 'unknown'; readonly why: string };
 
 export type NameServerAnswer =
   | { readonly kind: 'knows'; readonly address: string }

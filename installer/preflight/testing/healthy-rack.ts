@@ -69,7 +69,7 @@ export const observationOf = (at: number, more: Partial<TalosObservation> = {}):
 
 const probesOfOne: MachineProbes = {
   address: { kind: 'nobody' },
-  clock: { kind: 'told', aheadOfUs: 20, roundTrip: 4, itsServer: { name: 'ntp.example', ahead: 3 } },
+  clock: { kind: 'measured', aheadOfUs: 20, roundTrip: 4, itsServer: { name: 'ntp.example', ahead: 3 } },
   packets: { kind: 'through', sizeBytes: 1500 },
   bmc: { kind: 'answers', address: '10.1.0.11', why: 'Redfish 1.15.0' },
 };

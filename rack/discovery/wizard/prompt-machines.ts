@@ -39,7 +39,7 @@ export function* promptMachines(machines: readonly Machine[]): Wizard<readonly S
           ...choicesOf(machine).map(({ about }) => `       ${about}`),
         ]),
       ],
-      asks: 'Numbers of the machines to exclude from the cluster',
+      label: 'Numbers of the machines to exclude from the cluster',
       proposed: 'none',
       refuses: (answer) =>
         unknownIn(answer, all) ?? (without(answer).length === 0 ? 'At least one machine must remain.' : undefined),
@@ -51,7 +51,7 @@ export function* promptMachines(machines: readonly Machine[]): Wizard<readonly S
       explains: [
         'Control planes run etcd: three tolerate one failure, five tolerate two. All other machines are workers.',
       ],
-      asks: 'Numbers of the control planes',
+      label: 'Numbers of the control planes',
       proposed: included.slice(0, proposedControlPlanes(included.length)).join(' '),
       refuses: (answer) =>
         unknownIn(answer, included) ??
@@ -85,7 +85,7 @@ function* promptDisk(name: string, machine: Machine): Wizard<string | undefined>
         'Choose the install disk. Its data will be lost, but only later and after another confirmation:',
         ...choices.map(({ about }, at) => `  ${at + 1}. ${about}`),
       ],
-      asks: `Number of the install disk for ${name}`,
+      label: `Number of the install disk for ${name}`,
       refuses: (answer) => (chosen(answer) === undefined ? `Enter a number from 1 to ${choices.length}.` : undefined),
     },
   );

@@ -36,7 +36,7 @@ async function sit(typed: readonly string[], earlier: Answers = {}, serials = ['
   const [lines, said, kept] = [[...typed], [] as string[], { ...earlier }];
   const starter = await runWizard(promptRack({ ...known, machines: machinesWith(serials) }, '10.0.0.1'), earlier, {
     say: (line) => said.push(line),
-    ask: async () => lines.shift(),
+    readLine: async () => lines.shift(),
     keep: async (answers) => void Object.assign(kept, answers),
   });
   return { said, kept, spec: starter && parseRackFile('rack.yaml', renderStarter(starter)).spec };

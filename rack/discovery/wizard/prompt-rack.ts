@@ -11,7 +11,7 @@ export function* promptRack(known: Starter & { readonly subnet: string }, own: s
   const name = yield {
     id: 'name',
     explains: ['The cluster name cannot be changed later. It also names the kubeconfig.'],
-    asks: 'Cluster name',
+    label: 'Cluster name',
     proposed: known.name,
     refuses: (answer) =>
       /^[a-z]([a-z\d-]{0,61}[a-z\d])?$/.test(answer)
@@ -25,7 +25,7 @@ export function* promptRack(known: Starter & { readonly subnet: string }, own: s
       explains: [
         'Machines pull images through the gateway. Without one they need registry mirrors: see docs/rack-file.md.',
       ],
-      asks: `Default gateway in ${subnet}`,
+      label: `Default gateway in ${subnet}`,
       proposed: 'none',
       refuses: (answer) => (answer === 'none' ? undefined : addressProblem(answer, subnet, taken)),
     },
@@ -39,7 +39,7 @@ export function* promptRack(known: Starter & { readonly subnet: string }, own: s
   const vip = yield {
     id: 'vip',
     explains: ['The control planes share a VIP for the Kubernetes API. It must be unused and outside any DHCP pool.'],
-    asks: `Control plane VIP in ${subnet}`,
+    label: `Control plane VIP in ${subnet}`,
     proposed: known.vip,
     refuses: (answer) => addressProblem(answer, subnet, taken),
   };
@@ -52,7 +52,7 @@ function* promptServers(what: string, why: string): Wizard<readonly string[]> {
     yield {
       id: what,
       explains: [`${why} Without your own ${what}, Talos uses public ones.`],
-      asks: `Addresses of ${what}`,
+      label: `Addresses of ${what}`,
       proposed: 'none',
       refuses: (answer) =>
         parseListAnswer(answer).every((word) => parseIpv4(word) !== undefined)
@@ -76,7 +76,7 @@ function* promptAddresses(
     explains: [
       'Installed machines have static addresses. They can keep their current ones if you remove those from your DHCP pool.',
     ],
-    asks: `First address of a free range for ${plural(entries.length, 'machine')}`,
+    label: `First address of a free range for ${plural(entries.length, 'machine')}`,
     proposed: 'keep',
     refuses: (answer) =>
       answer === 'keep'

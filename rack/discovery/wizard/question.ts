@@ -6,7 +6,7 @@ export interface Question {
   readonly id: string;
   /** Help text, one string per line. */
   readonly explains: readonly string[];
-  readonly asks: string;
+  readonly label: string;
   /** The default answer; absent if there is no safe default. */
   readonly proposed?: string | undefined;
   /** Returns why an answer is invalid, or `undefined` if it is valid. */

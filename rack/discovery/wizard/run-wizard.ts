@@ -6,7 +6,7 @@ export type Answers = Readonly<Record<string, string>>;
 export interface WizardIo {
   readonly say: (line: string) => void;
   /** Resolves to `undefined` if the operator quits. */
-  readonly ask: (prompt: string) => Promise<string | undefined>;
+  readonly readLine: (prompt: string) => Promise<string | undefined>;
   /** Called with all answers after each new one. */
   readonly keep: (answers: Answers) => Promise<void>;
 }
@@ -18,17 +18,17 @@ export interface WizardIo {
 export async function runWizard<Result>(
   interview: Wizard<Result>,
   earlier: Answers,
-  { say, ask, keep }: WizardIo,
+  { say, readLine, keep }: WizardIo,
 ): Promise<Result | undefined> {
   const answers = { ...earlier };
   let next = interview.next();
   while (next.done !== true) {
-    const { id, explains, asks, proposed, refuses } = next.value;
+    const { id, explains, label, proposed, refuses } = next.value;
     let answer = answers[id] ?? '';
     const objection = () => (answer === '' ? 'An answer is required.' : refuses(answer));
-    for (const line of objection() === undefined ? [`${asks}: ${answer}`] : ['', ...explains]) say(line);
+    for (const line of objection() === undefined ? [`${label}: ${answer}`] : ['', ...explains]) say(line);
     while (objection() !== undefined) {
-      const typed = await ask(proposed === undefined ? `${asks}: ` : `${asks} [${proposed}]: `);
+      const typed = await readLine(proposed === undefined ? `${label}: ` : `${label} [${proposed}]: `);
       if (typed === undefined) return undefined;
       answer = typed.trim() || (proposed ?? '');
       const why = objection();

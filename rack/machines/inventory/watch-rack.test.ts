@@ -60,7 +60,7 @@ describe('watchRack', () => {
     const end = new AbortController();
     const step = async () => {
       for (let polls = 0; polls < 5; polls += 1) {
-        await watch.look('10.0.1.1', end.signal).catch(() => undefined);
+        await watch.inspect('10.0.1.1', end.signal).catch(() => undefined);
         await clock.sleep(seconds(2));
       }
       end.abort();

@@ -49,7 +49,7 @@ export interface RackWatch {
   /** Whether a read of this address has completed, successfully or not. */
   wasInspected(address: string): boolean;
   /** Inspects one address now and records the result, or the failure, as a fact. */
-  readonly look: InspectAddress;
+  readonly inspect: InspectAddress;
   /** Postpones the polling of addresses that steps are about to read. */
   leaveToSteps(addresses: readonly string[]): void;
   /** Polls all relevant addresses until the signal aborts. */
@@ -308,7 +308,7 @@ export function watchRack(options: RackWatchOptions): RackWatch {
     leaveToSteps(reserved) {
       for (const address of reserved) leftToStepsUntil.set(address, clock.monotonic() + memberPollInterval(spec));
     },
-    look(address, signal) {
+    inspect(address, signal) {
       leftToStepsUntil.set(address, clock.monotonic() + stepPollGrace);
       return inspect(address, signal);
     },

@@ -44,7 +44,7 @@ function find(
   const finder = machineFinder({
     spec: { machines: [entry], network: { vip: '10.0.0.10' } } as unknown as RackSpec,
     rack: () => ({ machines: new Map(machines.map((one) => [one.id, one])) }),
-    look: async (address) => {
+    inspect: async (address) => {
       requests.push(address);
       const found = answers[address];
       if (found === undefined) throw unreachable({ at: address });
@@ -89,7 +89,7 @@ describe('machineFinder', () => {
     const finder = machineFinder({
       spec: { machines: [entry], network: { vip: '10.0.0.10' } } as unknown as RackSpec,
       rack: () => ({ machines: new Map() }),
-      look: () => Promise.reject(new TypeError('x is undefined')),
+      inspect: () => Promise.reject(new TypeError('x is undefined')),
     });
     await expect(finder(entry, new AbortController().signal)).rejects.toMatchObject({ code: 'core/unexpected' });
   });

@@ -21,11 +21,11 @@ export type FindMachine = (entry: MachineSpec, signal: AbortSignal) => Promise<T
 export function machineFinder({
   spec,
   rack,
-  look,
+  inspect,
 }: {
   spec: RackSpec;
   rack: () => Rack;
-  look: InspectAddress;
+  inspect: InspectAddress;
 }): FindMachine {
   return async (entry, signal) => {
     const seen = resolveMachine(entry, spec, rack());
@@ -43,7 +43,7 @@ export function machineFinder({
     const reasons: string[] = [];
     const codes = new Set<string>();
     const answers = [...addresses].map(async (address) => {
-      const observation = await look(address, signal).catch((thrown: unknown) => {
+      const observation = await inspect(address, signal).catch((thrown: unknown) => {
         const fault = faultFrom(thrown);
         codes.add(fault.code);
         if (fault.kind === 'bug') bugs.push(fault);

@@ -60,7 +60,7 @@ export class KubeLedger {
     }
     this.objects.put(kind, next);
     const what = before === undefined ? 'ADDED' : 'MODIFIED';
-    this.#tell(kind, what, next, before);
+    this.#publish(kind, what, next, before);
     return { what, object: viewOf(next, kind) };
   }
 
@@ -80,10 +80,10 @@ export class KubeLedger {
   remove(kind: KindInfo, last: Stored): void {
     this.objects.remove(kind, last);
     const metadata = { ...last.object.metadata, resourceVersion: this.#nextVersion() };
-    this.#tell(kind, 'DELETED', stored({ ...last.object, metadata }, last.owners), last);
+    this.#publish(kind, 'DELETED', stored({ ...last.object, metadata }, last.owners), last);
   }
 
-  #tell(kind: KindInfo, type: Change['type'], now: Stored, before: Stored | undefined): void {
+  #publish(kind: KindInfo, type: Change['type'], now: Stored, before: Stored | undefined): void {
     this.log.append({
       type,
       resourceVersion: this.#resourceVersion,

@@ -105,7 +105,7 @@ export class InMemoryRack {
     });
     const scout = rack.watch.scout(minutes(2), scouting.signal);
     await this.clock.sleep(seconds(1));
-    const approval = { yes: true, confirm: [name], ask: async () => 'no' };
+    const approval = { yes: true, confirm: [name], prompt: async () => 'no' };
     const options = { ...rack.options, machine: name, approval, discoveryTimeout: minutes(5) } as ResetOptions;
     const outcome = await command(rack, ensureMachine(this.spec, name), options).catch((thrown: unknown) => ({
       kind: 'failed' as const,

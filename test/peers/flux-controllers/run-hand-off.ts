@@ -35,12 +35,12 @@ export function runHandOff(
 /** Runs any steps in the same way. Dependencies outside the plan count as done. */
 export function runSteps(plan: Plan, { pollEvery = millis(100), files = new MemoryFiles() } = {}): HandOffRun {
   const ids = plan.map(({ id }) => id);
-  const waiting: { sentence: RegExp; tell: (reason: string) => void }[] = [];
+  const waiting: { sentence: RegExp; notify: (reason: string) => void }[] = [];
   const waitReasons: string[] = [];
   const onEvent = (event: Event) => {
     if (event.type !== 'step.waiting') return;
     waitReasons.push(event.reason);
-    for (const { sentence, tell: notify } of waiting) if (sentence.test(event.reason)) notify(event.reason);
+    for (const { sentence, notify } of waiting) if (sentence.test(event.reason)) notify(event.reason);
   };
   const stop = new AbortController();
   const run = async () =>
@@ -65,7 +65,7 @@ export function runSteps(plan: Plan, { pollEvery = millis(100), files = new Memo
           `the run ended first (done: ${done.join()}; failed: ${faults.join()}); wait reasons:\n${waitReasons.join('\n')}`,
         );
       });
-      return Promise.race([ended, new Promise<string>((notify) => waiting.push({ sentence, tell: notify }))]);
+      return Promise.race([ended, new Promise<string>((notify) => waiting.push({ sentence, notify }))]);
     },
     async leave() {
       stop.abort();

@@ -66,14 +66,14 @@ it('hands off to a simulated Cozystack operator with real CRDs, and is done only
   for (const one of definitions.filter(({ metadata }) => /^(package|helmrelease)/.test(metadata.name))) await make(one);
   await make(cozy('PackageSource', 'cozystack-platform'));
   await waitsFor(/^Package cozystack.cozystack-platform/);
-  const [wish] = await client.list('cozystack.io/v1alpha1', 'Package');
+  const [wanted] = await client.list('cozystack.io/v1alpha1', 'Package');
   const values = {
     publishing: { host: 'lab.example', apiServerEndpoint: 'https://10.0.0.10:6443' },
     bundles: { disabledPackages: ['cozystack.velero'] },
   };
-  expect(wish?.['spec']).toMatchObject({ variant: 'isp-full', components: { platform: { values } } });
+  expect(wanted?.['spec']).toMatchObject({ variant: 'isp-full', components: { platform: { values } } });
 
-  await ready(wish!);
+  await ready(wanted!);
   await waitsFor(/HelmRelease cozy-system\/cozystack-platform/);
   const networking = await make(cozy('Package', 'networking'));
   await ready(await make(release('cozystack-platform', 'cozystack-platform')));

@@ -63,9 +63,9 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     const host = await startRegistry(opened);
     const source = { ...oci(host), secret: 'registry' };
     const rack = rackOf({ profile: 'full', with: ['haproxy'] }, source);
-    const [wish, { signal }] = [{ ...source, login, prune: false }, new AbortController()];
-    await pushServiceCharts(rack, wish, openHttp, signal);
-    await pushArtifact(await platformArtifact(rack), wish, openHttp, signal);
+    const [target, { signal }] = [{ ...source, login, prune: false }, new AbortController()];
+    await pushServiceCharts(rack, target, openHttp, signal);
+    await pushArtifact(await platformArtifact(rack), target, openHttp, signal);
     for (const one of loginSecret(host)) await client.apply(one);
     const released = async () => (await client.list(...helmRelease)).map(({ metadata }) => metadata.name);
 

@@ -20,7 +20,7 @@ export interface Fitted {
  * main column still does not fit, it moves below its row. Then the widest columns are truncated.
  */
 export function fitColumns(
-  { heads = [], rows, spare = [], told }: PageContent,
+  { heads = [], rows, spare = [], detailColumn }: PageContent,
   columns: number,
   sortBy?: number,
 ): Fitted {
@@ -35,7 +35,8 @@ export function fitColumns(
       .map((head) => heads.indexOf(head))
       .filter((column) => column !== sortBy)
       .reduce((left, next) => (fits(left, usefulWidth) ? left : left.filter(({ column }) => column !== next)), some);
-  const below = told === undefined || fits(dropOptional(all), usefulWidth) ? undefined : heads.indexOf(told);
+  const below =
+    detailColumn === undefined || fits(dropOptional(all), usefulWidth) ? undefined : heads.indexOf(detailColumn);
   const remaining = dropOptional(all.filter(({ column }) => column !== below));
   let most = columns;
   while (most > minColumnWidth && !fits(remaining, most)) most -= 1;

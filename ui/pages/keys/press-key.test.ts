@@ -6,7 +6,7 @@ import { actions } from './actions.ts';
 import type { KeyEffect, KeyName, KeyPress } from './key-press.ts';
 import { pressKey } from './press-key.ts';
 
-const shown = { now: millis(0), look: { isUtf8: true, hasColour: false }, rowsOnPage: 10 };
+const shown = { now: millis(0), style: { isUtf8: true, hasColour: false }, rowsOnPage: 10 };
 const names: ReadonlySet<string> = new Set<KeyName>(['up', 'down', 'enter', 'escape', 'backspace', 'end', 'interrupt']);
 
 /** Presses keys in order. Key names are pressed; other strings are typed character by character. */

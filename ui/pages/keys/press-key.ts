@@ -13,7 +13,7 @@ import { typeKey } from './type-line.ts';
 export interface Shown {
   readonly facts: RackFacts;
   readonly now: Millis;
-  readonly look: TerminalStyle;
+  readonly style: TerminalStyle;
   readonly rowsOnPage: number;
 }
 
@@ -34,9 +34,9 @@ function decide({ proposal: _, ...browser }: Navigation, { words }: Proposal, ke
   };
 }
 
-function pressName(browser: Navigation, name: KeyName, { facts, now, look, rowsOnPage }: Shown): KeyResult {
+function pressName(browser: Navigation, name: KeyName, { facts, now, style, rowsOnPage }: Shown): KeyResult {
   const { place, before } = browser;
-  const { rows } = contentAt(place, facts, now, look);
+  const { rows } = contentAt(place, facts, now, style);
   const at = cursorIn(rows, place);
   const steps: Partial<Record<KeyName, number>> = {
     up: at - 1,
@@ -105,8 +105,8 @@ function pressText(browser: Navigation, text: string, shown: Shown): KeyResult {
   }
 }
 
-const rowAt = (place: PageState, { facts, now, look }: Shown): PageRow | undefined => {
-  const { rows } = contentAt(place, facts, now, look);
+const rowAt = (place: PageState, { facts, now, style }: Shown): PageRow | undefined => {
+  const { rows } = contentAt(place, facts, now, style);
   return rows[cursorIn(rows, place)];
 };
 
@@ -117,9 +117,9 @@ function openMachine(browser: Navigation, row: PageRow | undefined): Navigation 
 }
 
 /** Sorts by the next column. After the last column, restores the original order. */
-function sortByNextColumn(place: PageState, { facts, now, look }: Shown): PageState {
+function sortByNextColumn(place: PageState, { facts, now, style }: Shown): PageState {
   const { sortBy, ...rest } = place;
-  const columns = contentAt(place, facts, now, look).heads?.length ?? 0;
+  const columns = contentAt(place, facts, now, style).heads?.length ?? 0;
   const next = sortBy === undefined ? 0 : sortBy + 1;
   return next < columns ? { ...rest, sortBy: next } : rest;
 }
@@ -133,8 +133,8 @@ function mark(browser: Navigation, shown: Shown): Navigation {
 }
 
 /** Marks all machines that match the filter. */
-function markAll(browser: Navigation, { facts, now, look }: Shown): Navigation {
+function markAll(browser: Navigation, { facts, now, style }: Shown): Navigation {
   if (browser.place.machine !== undefined) return browser;
-  const machines = contentAt(browser.place, facts, now, look).rows.flatMap(({ machine }) => machine ?? []);
+  const machines = contentAt(browser.place, facts, now, style).rows.flatMap(({ machine }) => machine ?? []);
   return { ...browser, marked: new Set([...browser.marked, ...machines]) };
 }

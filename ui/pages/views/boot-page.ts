@@ -17,7 +17,7 @@ export const bootPage: Page = {
     return {
       heads: ['MAC', 'MACHINE', 'ADDRESS', 'TIME', 'LAST EVENT', 'REASON'],
       spare: ['ADDRESS', 'TIME'],
-      told: 'REASON',
+      detailColumn: 'REASON',
       caveat:
         isServed || boots.length === 0 ? undefined : 'The boot server is not running. Showing boots from the last run.',
       rows: boots.map((timeline) => {

@@ -18,7 +18,7 @@ const firstWords = (facts: RackFacts) => rowsOf(facts).map(({ cells }) => cells.
 
 /** Returns the command that `v` opens on the first row, or the message shown instead. */
 function override(facts: RackFacts): string | undefined {
-  const shown = { facts, now: millis(0), look: style, rowsOnPage: 10 };
+  const shown = { facts, now: millis(0), style, rowsOnPage: 10 };
   const { typing, word } = pressKey(browser, { text: 'v' }, shown).browser;
   return typing?.what === 'reason' ? typing.words.join(' ') : word;
 }

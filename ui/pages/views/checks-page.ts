@@ -37,7 +37,7 @@ export const checksPage: Page = {
     return {
       heads: ['SEVERITY', 'COMPONENT', 'MESSAGE', 'NEXT'],
       spare: ['NEXT'],
-      told: 'MESSAGE',
+      detailColumn: 'MESSAGE',
       rows,
       caveat: staleWarning(checks, gates) ?? (rows.length === 0 ? undefined : missingDataWarning(facts)),
       empty: checks.problem ?? 'Querying machines...',

@@ -3,7 +3,7 @@ import { staleWarning } from '../rack-facts.ts';
 
 const listedPage = (
   head: Pick<Page, 'about'> & { readonly name: 'storage' | 'platform' | 'journal'; readonly key: string },
-  { empty, ...columns }: Pick<PageContent, 'empty' | 'spare' | 'told'>,
+  { empty, ...columns }: Pick<PageContent, 'empty' | 'spare' | 'detailColumn'>,
 ): Page => ({
   ...head,
   content: (facts) => {
@@ -21,13 +21,13 @@ const listedPage = (
 /** Shows `rackwright storage status`. */
 export const storagePage = listedPage(
   { name: 'storage', key: '5', about: 'storage pools and volumes, with each replica as seen from both ends' },
-  { empty: 'LINSTOR has no volumes or storage pools.', spare: ['SEEN BY PEERS', 'PEERS'], told: 'PROBLEM' },
+  { empty: 'LINSTOR has no volumes or storage pools.', spare: ['SEEN BY PEERS', 'PEERS'], detailColumn: 'PROBLEM' },
 );
 
 /** Shows `rackwright platform status`. */
 export const platformPage = listedPage(
   { name: 'platform', key: '6', about: 'platform layers and what each is waiting for' },
-  { empty: 'No platform is configured in the rack file.', told: 'MESSAGE' },
+  { empty: 'No platform is configured in the rack file.', detailColumn: 'MESSAGE' },
 );
 
 /** Shows `rackwright journal show`, newest first. */

@@ -14,7 +14,7 @@ export const machinesPage: Page = {
   content: (facts, _, __, { isUtf8 }) => ({
     heads: ['  MACHINE', 'STATE', 'ADDRESS', 'ACTIVITY', 'TALOS', 'MEMORY', 'DISKS', 'SEEN', 'PRODUCT'],
     spare: ['PRODUCT', 'SEEN', 'DISKS', 'MEMORY', 'TALOS', 'ADDRESS'],
-    told: 'ACTIVITY',
+    detailColumn: 'ACTIVITY',
     caveat: staleWarning(facts.places, facts.machines),
     rows: summarizeMachines(facts).map((machine) => rowOf(machine, isUtf8)),
     empty:

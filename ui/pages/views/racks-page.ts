@@ -34,7 +34,7 @@ function rackLayout(facts: RackFacts, isUtf8: boolean): PageContent {
       ...(isCabled ? ['SWITCH PORT'] : []),
       'ACTIVITY',
     ],
-    told: 'ACTIVITY',
+    detailColumn: 'ACTIVITY',
     caveat: staleWarning(facts.places, facts.machines),
     rows: [
       ...(isPlaced ? machines.toSorted(comparePlaces) : machines).map((machine) =>

@@ -22,7 +22,7 @@ const after = (...events: Event[]): RackFacts => ({
 
 function press(key: KeyPress, facts: RackFacts, cursor = '') {
   const browser = { ...startNavigation('run'), place: { page: 'run', filter: '', cursor } } as const;
-  return pressKey(browser, key, { facts, now, look: style, rowsOnPage: 10 }).browser;
+  return pressKey(browser, key, { facts, now, style, rowsOnPage: 10 }).browser;
 }
 
 describe('a run that was killed', () => {

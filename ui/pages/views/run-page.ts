@@ -29,7 +29,7 @@ export const runPage: Page = {
     );
     return {
       heads: ['  NAME', 'DONE', 'STEP', 'ELAPSED', ...(hasEstimates ? ['LEFT'] : []), 'REASON'],
-      told: 'REASON',
+      detailColumn: 'REASON',
       // The run's own TUI has already printed the outcome above.
       rows: [...(isOver && !isOwnRun ? resumeRows(run) : []), ...rows],
       empty: run.command === '' ? 'No runs recorded for this rack.' : 'No plan yet.',

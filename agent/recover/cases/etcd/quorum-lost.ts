@@ -10,7 +10,7 @@ export const quorumLost: RecoveryCase = {
     const { members, majority, hasLeader } = etcdMembership(facts);
     const controlPlanes = facts.machines.filter(({ role }) => role === 'controlplane');
     const answering = members.filter(({ voice }) => voice !== undefined);
-    if (hasLeader || answering.length >= majority || facts.restore === 'told') return undefined;
+    if (hasLeader || answering.length >= majority || facts.restore === 'bootstrap-requested') return undefined;
     const isTimedOut = controlPlanes.some(
       ({ name, talos, etcd }) => (isTimeout(talos) || isTimeout(etcd)) && facts.switches?.get(name) !== 'off',
     );
@@ -37,7 +37,7 @@ export const quorumLost: RecoveryCase = {
       }),
     };
   },
-  recover: (rack, _finding, policy) => runRestore(rack, policy, 'anew'),
+  recover: (rack, _finding, policy) => runRestore(rack, policy, 'start'),
 };
 
 /** A restore was interrupted after it requested the bootstrap. etcd may look healthy by now. */
@@ -47,8 +47,8 @@ export const restoreUnfinished: RecoveryCase = {
     restore && {
       says: 'An etcd restore is unfinished',
       evidence: [
-        `journal: ${restore === 'told' ? 'etcd bootstrap from the backup was requested' : 'Flux and LINSTOR have not been resumed'}`,
+        `journal: ${restore === 'bootstrap-requested' ? 'etcd bootstrap from the backup was requested' : 'Flux and LINSTOR have not been resumed'}`,
       ],
     },
-  recover: (rack, _finding, policy) => runRestore(rack, policy, 'go-on'),
+  recover: (rack, _finding, policy) => runRestore(rack, policy, 'resume'),
 };

@@ -28,16 +28,12 @@ async function serving(caps: ConnectionLimits) {
     await once(client, 'data');
     return { client, closed };
   };
-  return { ask: sendRequest, asked: requests, moved };
+  return { sendRequest, asked: requests, moved };
 }
 
 describe('limitConnections', () => {
   it('closes the longest-idle connection to admit a new client', async () => {
-    const {
-      ask: sendRequest,
-      asked: requests,
-      moved,
-    } = await serving({ total: 3, perAddress: 2, timeoutMillis: 60_000 });
+    const { sendRequest, asked: requests, moved } = await serving({ total: 3, perAddress: 2, timeoutMillis: 60_000 });
     const [first, second] = [await sendRequest('127.0.0.2'), await sendRequest('127.0.0.3')];
     await sendRequest('127.0.0.4');
     moved(requests[0]!.socket);
@@ -46,7 +42,7 @@ describe('limitConnections', () => {
   });
 
   it('limits the connections per address', async () => {
-    const { ask: sendRequest } = await serving({ total: 100, perAddress: 2, timeoutMillis: 60_000 });
+    const { sendRequest } = await serving({ total: 100, perAddress: 2, timeoutMillis: 60_000 });
     const other = await sendRequest('127.0.0.3');
     const first = await sendRequest('127.0.0.2');
     await sendRequest('127.0.0.2');
@@ -55,7 +51,7 @@ describe('limitConnections', () => {
   });
 
   it('resets the connection of a client that stops reading', async () => {
-    const { ask: sendRequest, asked: requests } = await serving({ total: 100, perAddress: 2, timeoutMillis: 600_000 });
+    const { sendRequest, asked: requests } = await serving({ total: 100, perAddress: 2, timeoutMillis: 600_000 });
     const still = await sendRequest('127.0.0.2');
     expect(requests[0]!.socket.timeout).toBe(600_000);
     // Shortened only now, so that it cannot expire before the request has arrived.

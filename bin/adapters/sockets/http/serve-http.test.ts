@@ -26,7 +26,7 @@ it('queues the connections of a whole rack while the event loop is busy', async 
     // They connect in this turn and are accepted in the next.
     await new Promise<void>((resolve) => process.nextTick(resolve));
     let waiting = waitingAt(server.local.port);
-    for (let look = 0; waiting < clients.length && look < 1000; look += 1) waiting = waitingAt(server.local.port);
+    for (let poll = 0; waiting < clients.length && poll < 1000; poll += 1) waiting = waitingAt(server.local.port);
     expect(waiting).toBe(clients.length);
   } finally {
     for (const client of clients) client.destroy();
