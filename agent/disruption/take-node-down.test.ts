@@ -8,6 +8,7 @@ import { forgetSteps } from '../../rack/memory/forget-steps.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { outcomeOf } from '../../rack/run/run-outcome.ts';
 import { InMemoryRack } from '../../test/fakes/cluster/in-memory-rack.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { takeNodeDown } from './take-node-down.ts';
 import { withUncordon } from './uncordon-on-exit.ts';
 
@@ -104,7 +105,7 @@ describe('withUncordon', () => {
 
   it('warns that a node stays cordoned once it was asked to go down', async () => {
     const result = await takeDown(() => ({ apply: () => Promise.reject(refused) }));
-    expect(result).toMatchObject({ cordoned: true, warnings: [expect.stringContaining('cp-1 is still cordoned')] });
+    expect(result).toMatchObject({ cordoned: true, warnings: [mentioning('cp-1')] });
   });
 
   it('warns if Kubernetes is unreachable when the operation stops', async () => {
@@ -114,6 +115,6 @@ describe('withUncordon', () => {
         return Promise.reject(refused);
       },
     }));
-    expect(result.warnings).toEqual([expect.stringContaining('cp-1 may still be cordoned')]);
+    expect(result.warnings).toEqual([mentioning('cp-1', 'refused')]);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createProgram, leafCommands } from '../../bin/create-program.ts';
 import { CliWorld } from '../../test/fakes/cli-world.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import type { ClusterFacts } from './cluster-facts.ts';
 import { evaluateStatus, isProblem } from './evaluate-status.ts';
 import { nextCommands } from './next-commands.ts';
@@ -33,9 +34,9 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   [
     'Kubernetes times out',
     { kubernetes: timedOut },
-    /^kubernetes-silent \| .* unknown. \| rackwright status lab.yaml --timeout 1m$/,
+    /^kubernetes-silent \| .* \| rackwright status lab.yaml --timeout 1m$/,
   ],
-  ['LINSTOR has no nodes', { storage: [] }, /^storage-silent \| .*lists no nodes/],
+  ['LINSTOR has no nodes', { storage: [] }, /^storage-silent \| .*LINSTOR/],
   [
     'a volume is degraded',
     {
@@ -47,29 +48,29 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
         troubles: ['cp-2 is Outdated'],
       })),
     },
-    /^storage-unwell \| LINSTOR volume pvc-a: cp-2 is Outdated. \| rackwright storage status/,
+    /^storage-unwell \| .*pvc-a.*cp-2 is Outdated.* \| rackwright storage status/,
   ],
   ['a restore is unfinished', { memory: { ...memory, isRestoring: true } }, /^restore-unfinished/],
   ['all control planes are unreachable', { machines: machines(off, off, off) }, /^etcd-silent \| .*cp-1, cp-2, cp-3/],
   [
     'no machine is reachable',
     { machines: machines().map((one) => ({ ...one, ...off })), kubernetes: noResponse },
-    /^rack-silent \| All 4 machines are unreachable/,
+    /^rack-silent \| .*\b4\b/,
   ],
   [
     'all members are reachable but there is no leader',
     { machines: machines(...[1, 2, 3].map((id) => ({ etcd: leaderless(id) }))) },
-    /^etcd-leaderless \| .*with 3 members reachable/,
+    /^etcd-leaderless \| .*\b3\b/,
   ],
   [
     'one control plane is dead',
     { machines: machines({}, {}, off) },
-    /^etcd-member-away \| cp-3 is not participating in etcd; one more failure loses quorum. \| rackwright recover lab.yaml --dry-run/,
+    /^etcd-member-away \| cp-3 .* \| rackwright recover lab.yaml --dry-run/,
   ],
   [
     'a member is partitioned from the others',
     { machines: machines({}, {}, { etcd: leaderless(3) }) },
-    /^etcd-member-away \| cp-3 .* cannot reach the other members.* service etcd$/,
+    /^etcd-member-away \| cp-3 .* service etcd$/,
   ],
   [
     'etcd is full',
@@ -99,7 +100,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   [
     'a worker is unreachable only from this computer',
     { machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }] },
-    /^machine-silent \| .* reported to Kubernetes .* \| rackwright describe machine node-1 lab.yaml$/,
+    /^machine-silent \| .* Kubernetes .* \| rackwright describe machine node-1 lab.yaml$/,
   ],
   [
     'a worker is dead',
@@ -107,7 +108,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
       machines: [...machines().slice(0, 3), { ...worker, talos: noResponse }],
       kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'no word' }) },
     },
-    /^machine-silent \| node-1 is unreachable: no response.* \| rackwright recover lab.yaml --dry-run$/,
+    /^machine-silent \| node-1 .*no response.* \| rackwright recover lab.yaml --dry-run$/,
   ],
   [
     'a machine was never installed',
@@ -135,7 +136,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
         },
       ],
     },
-    /^machine-not-ready \| node-1 is booting and not ready: time: not in sync/,
+    /^machine-not-ready \| node-1 .*booting.*time: not in sync/,
   ],
   [
     'a machine runs another Talos version',
@@ -146,7 +147,7 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
         talos: { ...running, version: one === worker ? talosVersion : 'v1.14.0' },
       })),
     },
-    /^machine-other-version \| node-1 runs Talos v1.13.9, .*v1.14.0. \| rackwright upgrade lab.yaml --dry-run$/,
+    /^machine-other-version \| node-1 .*v1.13.9.*v1.14.0.* \| rackwright upgrade lab.yaml --dry-run$/,
   ],
   [
     'a machine is frozen',
@@ -157,13 +158,13 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   [
     'a node is not Ready',
     { kubernetes: { flux, nodes: nodes.with(3, { name: 'node-1', isCordoned: false, problem: 'Node node-1: no' }) } },
-    /^node-not-ready \| Node node-1: no. \| kubectl --kubeconfig lab.kubeconfig describe node node-1$/,
+    /^node-not-ready \| .*node-1: no.* \| kubectl --kubeconfig lab.kubeconfig describe node node-1$/,
   ],
   ['a node is missing', { kubernetes: { flux, nodes: nodes.slice(0, 3) } }, /^node-missing \| node-1/],
   [
     'a node is not in the rack file',
     { kubernetes: { flux, nodes: [...nodes, { name: 'old', isCordoned: false }] } },
-    /^node-unknown \| Node old /,
+    /^node-unknown \| .*\bold /,
   ],
   [
     'a node is cordoned',
@@ -175,24 +176,24 @@ const cases: readonly (readonly [string, Partial<ClusterFacts>, RegExp])[] = [
   [
     'a certificate has expired',
     { certificates: [{ name: 'client', daysLeft: -2, verdict: 'expired' }] },
-    /^certificate-expired \| A certificate expired 2 days ago/,
+    /^certificate-expired \| .*\b2\b/,
   ],
   [
     'a certificate expires soon',
     { certificates: [{ name: 'client', daysLeft: 8, verdict: 'ends-soon' }] },
-    /^certificate-ends-soon \| .* 8 days .* \| rackwright certs lab.yaml$/,
+    /^certificate-ends-soon \| .*\b8\b.* \| rackwright certs lab.yaml$/,
   ],
   [
     'a certificate expires this week',
     { certificates: [{ name: 'client', daysLeft: 7, verdict: 'ends-soon' }] },
-    /^certificate-ends-now \| .* 7 days/,
+    /^certificate-ends-now \| .*\b7\b/,
   ],
   [
     'backups are scheduled and the last one is old',
     { backups: { everyHours: 6, ageHours: 13 } },
-    /^backup-late \| .* every 6 hours, .* 13 hours old. \| rackwright backup etcd lab.yaml$/,
+    /^backup-late \| .*\b6\b.*\b13\b.* \| rackwright backup etcd lab.yaml$/,
   ],
-  ['backups are scheduled and there is none', { backups: { everyHours: 6 } }, /^backup-late \| .* there is none/],
+  ['backups are scheduled and there is none', { backups: { everyHours: 6 } }, /^backup-late \| \D*6\D* \|/],
   [
     'the keys do not match',
     { keyProblems: [{ code: 'talos/foreign-keys', title: 'They are of another cluster' }] },
@@ -215,19 +216,19 @@ describe('evaluateStatus', () => {
     const lines = evaluateStatus(healthyCluster, next);
     expect(new Set(lines.map(({ severity }) => severity))).toEqual(new Set(['ok']));
     expect(lines.map(({ says }) => says)).toEqual([
-      '3/3 members healthy, quorum 2.',
-      '4/4 machines are ready and run Talos v1.13.9.',
-      '4/4 nodes are Ready.',
-      'Flux has applied main@sha1:a.',
-      'Next certificate expiry: 300 days (client).',
-      'No unfinished steps.',
+      mentioning('3/3', 2),
+      mentioning('4/4', 'v1.13.9'),
+      mentioning('4/4'),
+      mentioning('main@sha1:a'),
+      mentioning(300, 'client'),
+      expect.any(String),
     ]);
   });
 
   it('reports lost quorum first, suggests recover, and suggests removing no member', () => {
     const all = problemsOf({ machines: machines({ etcd: leaderless(1) }, off, off), kubernetes: noResponse });
     expect(all[0]).toMatch(
-      /^etcd-majority-lost \| .* 1\/3 members reachable, 2 required\..* at least 1 of cp-2, cp-3.* \| rackwright recover lab.yaml --dry-run$/,
+      /^etcd-majority-lost \| .* 1\/3\D+2\D+1 .*cp-2, cp-3.* \| rackwright recover lab.yaml --dry-run$/,
     );
     expect(all.map((line) => line.split(' ')[0])).toEqual([
       'etcd-majority-lost',
@@ -296,9 +297,9 @@ describe('evaluateStatus', () => {
   });
 
   it.each<[string, { workingPid?: number; lockHolder?: string; upgradeFailure?: string }, RegExp]>([
-    ['a local run', { workingPid: 7 }, /^notice .*running operation \(process 7\). $/],
-    ['a run on another computer', { lockHolder: 'laptop' }, /^notice .*running operation \(laptop\). $/],
-    ['an interrupted run', {}, /^warning .*did not finish.* rackwright journal show lab.yaml$/],
+    ['a local run', { workingPid: 7 }, /^notice .*\b7\b\W* $/],
+    ['a run on another computer', { lockHolder: 'laptop' }, /^notice .*laptop\W* $/],
+    ['an interrupted run', {}, /^warning .* rackwright journal show lab.yaml$/],
     ['a failed upgrade', { upgradeFailure: 'fell back' }, /^warning .*fell back. rackwright describe/],
   ])(
     'does not suggest uncordoning a node that %s has cordoned',

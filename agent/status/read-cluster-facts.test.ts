@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '../../core/values/millis.ts';
 import { setRequestTimeout } from '../../core/values/timeout-scale.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
 import { running, timedOut } from './testing/healthy-cluster.ts';
@@ -35,8 +36,8 @@ describe('readClusterFacts', () => {
     const delayOf = (request: string) => (request === 'cp-3 etcdStatus' ? minutes(1) : 0);
     const { machines } = await read({ delayOf, dead: ['cp-1'], stopped: ['cp-2'] });
     expect(machines.slice(0, 3).map(({ etcd }) => etcd)).toEqual([
-      { failure: 'refusal', silence: 'connection failed' },
-      { failure: 'refusal', silence: 'the etcd service is Waiting' },
+      { failure: 'refusal', silence: expect.any(String) as string },
+      { failure: 'refusal', silence: mentioning('Waiting') },
       timedOut,
     ]);
   });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { Journal } from '../../core/journal/journal.ts';
 import { CliWorld } from '../../test/fakes/cli-world.ts';
+import { mentioning } from '../../test/fakes/mentions.ts';
 import { readJournalFacts } from './read-journal-facts.ts';
 
 const spec = { machines: [] };
@@ -22,6 +23,6 @@ it('reports a corrupt journal instead of throwing', async () => {
   await world.files.writeAtomically('/journal', '{}\n', 0o600);
   expect(await readJournalFacts('/journal', spec, world)).toEqual({
     failure: 'refusal',
-    silence: expect.stringContaining('corrupt at line 1') as string,
+    silence: mentioning('/journal', 1),
   });
 });

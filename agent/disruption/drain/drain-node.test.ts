@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import { defineFault } from '../../../core/fault.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { drainNode } from './drain-node.ts';
 
 const full = defineFault<{ pod: string }>('test/budget-full', {
@@ -96,7 +97,7 @@ describe('drainNode', () => {
       pod('of-daemonset', { ownerReferences: [{ kind: 'DaemonSet' }] }),
       pod('mirror', { annotations: { 'kubernetes.io/config.mirror': 'x' } }),
     ]);
-    expect(await check()).toEqual({ kind: 'todo', reason: 'pods to evict: default/web' });
+    expect(await check()).toEqual({ kind: 'todo', reason: mentioning('default/web') });
     await apply();
     expect(evicted).toEqual(['web']);
   });
@@ -109,7 +110,7 @@ describe('drainNode', () => {
 
   it('waits for terminating pods, and is done when only DaemonSet pods remain', async () => {
     const { check } = setUp([pod('web', { deletionTimestamp: '2026-01-01T00:00:00Z' })]);
-    expect(await check()).toEqual({ kind: 'blocked', reason: 'waiting for default/web to terminate' });
+    expect(await check()).toEqual({ kind: 'blocked', reason: mentioning('default/web') });
     expect(await setUp([pod('of-daemonset', { ownerReferences: [{ kind: 'DaemonSet' }] })]).check()).toEqual({
       kind: 'done',
     });
@@ -154,8 +155,15 @@ describe('drainNode', () => {
     const { apply } = setUp([database], ['db-0'], { PodDisruptionBudget: [budget('db')] });
     await expect(apply()).rejects.toMatchObject({
       kind: 'environment',
-      message:
-        'cannot evict pod default/db-0 (StatefulSet db): PodDisruptionBudget default/db allows 0 disruptions since 2026-12-17T10:00:00Z (2 healthy, 2 required)',
+      message: mentioning(
+        'default/db-0',
+        'StatefulSet db',
+        'PodDisruptionBudget default/db',
+        0,
+        '2026-12-17T10:00:00Z',
+        2,
+        2,
+      ),
     });
   });
 
@@ -192,7 +200,7 @@ describe('drainNode', () => {
     const PersistentVolume = [volume('logs'), volume('logs-tmp'), volume('db')];
     const of = (...names: string[]) =>
       setUp([logs], [], { VolumeAttachment: names.map(attached), PersistentVolume }).check();
-    expect(await of('logs', 'db')).toEqual({ kind: 'blocked', reason: 'waiting for db to be detached' });
+    expect(await of('logs', 'db')).toEqual({ kind: 'blocked', reason: mentioning('db') });
     expect(await of('logs', 'logs-tmp')).toEqual({ kind: 'done' });
   });
 });

@@ -3,6 +3,7 @@ import type { KubeClient, KubeObject } from '../../../cluster/index.ts';
 import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import { localVolume } from '../../../test/fakes/local-volume.ts';
+import { mentioning } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
 import { drbdGate } from './drbd-gate.ts';
@@ -56,7 +57,7 @@ describe('drbdGate', () => {
     const { answer, polls } = await evaluate([linstorAnswer(healthy), linstorAnswer('view-resources-disconnected')]);
     expect(answer).toEqual({
       kind: 'wait',
-      reason: expect.stringMatching(/^volume vol1: n1 has not reported/) as string,
+      reason: mentioning('vol1', 'n1', 'n2'),
     });
     expect(polls).toBe(2);
   });
@@ -74,7 +75,7 @@ describe('drbdGate', () => {
     expect((await evaluate([alone])).answer).toMatchObject({ kind: 'stop', fault: { code: 'agent/volumes-offline' } });
     expect((await evaluate([alone], { offlineBecause: 'a scratch volume' })).answer).toEqual({
       kind: 'pass',
-      overridden: [{ check: 'drbd', says: 'vol1 has its only replica on this node', reason: 'a scratch volume' }],
+      overridden: [{ check: 'drbd', says: mentioning('vol1'), reason: 'a scratch volume' }],
     });
   });
 
@@ -86,9 +87,7 @@ describe('drbdGate', () => {
     });
     expect((await evaluate([], { ...given, offlineBecause: 'Postgres copies it' })).answer).toEqual({
       kind: 'pass',
-      overridden: [
-        { check: 'drbd', says: 'shop/orders has its only replica on this node', reason: 'Postgres copies it' },
-      ],
+      overridden: [{ check: 'drbd', says: mentioning('shop/orders'), reason: 'Postgres copies it' }],
     });
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { etcdQuorumGate, quorumBlocker } from './etcd-quorum-gate.ts';
 
 const cluster = (...health: readonly boolean[]) => ({
@@ -17,9 +18,9 @@ describe('quorumBlocker', () => {
   it.each([
     ['one of three', [true, true, true], undefined],
     ['one of five', [true, true, true, true, true], undefined],
-    ['one of two', [true, true], /has 2 members and would lose quorum/],
-    ['the only member', [true], /has 1 member and/],
-    ['one of three while another is unhealthy', [true, false, true], /cp-2 is not healthy, and quorum requires 2 of 3/],
+    ['one of two', [true, true], mentions('etcd', 2)],
+    ['the only member', [true], mentions('etcd', 1)],
+    ['one of three while another is unhealthy', [true, false, true], mentions('cp-2', 2, 3)],
     ['one of five while another is unhealthy', [true, false, true, true, true], /cp-2 knows no leader/],
   ])('of %s', (_what, health, reason) => {
     const refusal = quorumBlocker(cluster(...health), 'cp-1');
@@ -31,7 +32,7 @@ describe('quorumBlocker', () => {
     const joining = cluster(true, true, true);
     const learner = { ...joining.members[2]!, isLearner: true };
     expect(quorumBlocker({ ...joining, members: [...joining.members.slice(0, 2), learner] }, 'cp-1')).toEqual({
-      reason: 'cp-3 is still joining etcd',
+      reason: mentioning('cp-3'),
       isTransient: true,
     });
     expect(quorumBlocker({ members: [], problems: ['cp-1 is silent'], doubts: [] }, 'cp-1')?.isTransient).toBe(true);

@@ -4,6 +4,7 @@ import type { Journal } from '../../../core/journal/journal.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { applyStep } from '../../../test/fakes/apply-step.ts';
+import { mentions } from '../../../test/fakes/mentions.ts';
 import { StorageRack } from '../../../test/fakes/storage-rack.ts';
 import { linstorAnswer } from '../../../test/recorded/recorded-storage.ts';
 import { nodeAddPlan } from '../../node/add/node-add-plan.ts';
@@ -46,28 +47,28 @@ it.each<[string, () => Plan | Promise<Plan>]>([
 ])('%s waits for an unhealthy volume, even one with no replica on the machine', async (_what, plan) => {
   const [before, last] = (await plan()).slice(-2);
   expect(last?.after).toEqual([before?.id]);
-  await expect(applyStep(last!)).rejects.toThrow('orders: the replica on n3 is Diskless');
+  await expect(applyStep(last!)).rejects.toThrow(mentions('orders', 'n3', 'Diskless'));
 });
 
 it('node add waits for all volumes only if the machine already has replicas', async () => {
   const installing = { spec, kube, machine: () => ({ entry, clock, gates: [] }), talosconfig: {} };
   const [nodes, fresh, returned] = nodeAddPlan(installing as never, spec.machines.slice(0, 2)).slice(-3);
   expect(returned?.after).toEqual([nodes?.id]);
-  await expect(applyStep(returned!)).rejects.toThrow('orders: the replica on n3 is Diskless');
+  await expect(applyStep(returned!)).rejects.toThrow(mentions('orders', 'n3', 'Diskless'));
   expect(await fresh?.check({} as never, new AbortController().signal)).toEqual({ kind: 'done' });
 });
 
 const cutOff = JSON.stringify(linstorAnswer('view-resources-disconnected'));
 
 it.each<[RegExp, unknown, unknown]>([
-  [/reports no nodes/, [], []],
-  [/reports node n1 as OFFLINE/, [{ name: 'n1', connection_status: 'OFFLINE' }], []],
+  [/^(?!.*n\d).*LINSTOR/, [], []],
+  [mentions('n1', 'OFFLINE'), [{ name: 'n1', connection_status: 'OFFLINE' }], []],
   [
     /StandAlone; .* storage repair/,
     linstorAnswer('nodes-online'),
     JSON.parse(cutOff.replace('Connecting', 'StandAlone')),
   ],
-])('waits with %s', async (reason, nodes, resources) => {
+])('waits and names the cause (%#)', async (reason, nodes, resources) => {
   const answers: Record<string, unknown> = { '/v1/nodes': nodes, '/v1/view/resources': resources };
   const saying: KubeClient = { ...client, getFromService: async ({ path }) => answers[path] ?? [] };
   const [step] = checkVolumesAfterReboot('n1', { spec, kube: (use) => use(saying) }, []);

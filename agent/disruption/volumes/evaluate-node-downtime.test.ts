@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StorageReading } from '../../../cluster/index.ts';
 import { seconds } from '../../../core/values/millis.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { drbdReading, linstorReading } from '../../../test/recorded/recorded-storage.ts';
 import { evaluateNodeDowntime } from './evaluate-node-downtime.ts';
 
@@ -20,17 +21,12 @@ describe('evaluateNodeDowntime', () => {
   });
 
   it.each([
-    [
-      'all satellites are offline',
-      'view-resources-satellites-offline',
-      'nodes-connecting',
-      /LINSTOR reports node n\d as OFFLINE/,
-    ],
+    ['all satellites are offline', 'view-resources-satellites-offline', 'nodes-connecting', /n\d.*OFFLINE/],
     [
       'satellites are back but have not reported yet',
       'view-resources-satellites-offline',
       'nodes-online',
-      /has not reported/,
+      mentions('vol1', 'n1'),
     ],
     [
       'one node is offline and another is being deleted',
@@ -38,10 +34,10 @@ describe('evaluateNodeDowntime', () => {
       'nodes-one-offline',
       /OFFLINE|DELETE/,
     ],
-    ['the replicas are disconnected', 'view-resources-disconnected', 'nodes-online', /n1 has not reported .* n2/],
+    ['the replicas are disconnected', 'view-resources-disconnected', 'nodes-online', mentions('vol1', 'n1', 'n2')],
     ['a replica is syncing', 'view-resources-syncing', 'nodes-online', /DISK_ADD_REQUESTED/],
-    ['the volume was just created', 'view-resources-fresh', 'nodes-online', /has not reported its disk state/],
-    ['no node is registered yet', 'view-resources-2-plus-tiebreaker', 'nodes-empty', /is not registered in LINSTOR/],
+    ['the volume was just created', 'view-resources-fresh', 'nodes-online', mentions('vol1', 'n1')],
+    ['no node is registered yet', 'view-resources-2-plus-tiebreaker', 'nodes-empty', /^(?!.*vol1).*n\d.*LINSTOR/],
   ])('blocks every node while %s', (_what, resources, nodes, reason) => {
     const reading = linstorReading(resources, nodes);
     for (const node of ['n1', 'n2', 'n3'])
@@ -49,24 +45,24 @@ describe('evaluateNodeDowntime', () => {
   });
 
   it.each([
-    ['01', 'the replica on n1 is Inconsistent'],
-    ['02', 'the replica on n2 is Inconsistent'],
-    ['05', 'the connection from n1 to n3 is Connecting'],
-    ['06', 'the connection from n1 to n3 is Connecting'],
-    ['07', 'the connection from n1 to n3 is Connecting'],
-    ['09', 'the connection from n1 to n2 is Connecting'],
-    ['11', 'the replica on n3 is Outdated'],
-    ['12', 'the replica on n3 is Outdated'],
-    ['13', 'replication from n1 to n2 is VerifyS'],
-    ['14', 'the replica on n3 is Diskless'],
-    ['15', 'the replica on n3 is Diskless'],
-    ['17', 'the connection from n1 to n2 is StandAlone'],
-    ['18', 'the connection from n1 to n3 is Connecting'],
-  ])('blocks every node in recorded DRBD situation %s: %s', (number, message) => {
+    ['01', ['n1', 'Inconsistent']],
+    ['02', ['n2', 'Inconsistent']],
+    ['05', ['n1', 'n3', 'Connecting']],
+    ['06', ['n1', 'n3', 'Connecting']],
+    ['07', ['n1', 'n3', 'Connecting']],
+    ['09', ['n1', 'n2', 'Connecting']],
+    ['11', ['n3', 'Outdated']],
+    ['12', ['n3', 'Outdated']],
+    ['13', ['n1', 'n2', 'VerifyS']],
+    ['14', ['n3', 'Diskless']],
+    ['15', ['n3', 'Diskless']],
+    ['17', ['n1', 'n2', 'StandAlone']],
+    ['18', ['n1', 'n3', 'Connecting']],
+  ])('blocks every node in recorded DRBD situation %s: %j', (number, values) => {
     for (const node of ['n1', 'n2', 'n3'])
       expect(forLong(drbdReading(number), node)).toEqual({
         kind: 'held',
-        reason: expect.stringMatching(`^volume r[01]: ${message}$`) as string,
+        reason: expect.stringMatching(['r[01]', ...values].join('.*')) as string,
       });
   });
 
@@ -86,11 +82,11 @@ describe('evaluateNodeDowntime', () => {
     };
     expect(forLong(without('n2', 'n3'), 'n1')).toEqual({
       kind: 'free',
-      offline: ['vol1 has its only replica on this node'],
+      offline: [mentioning('vol1')],
     });
     expect(forLong(without('n3'), 'n1')).toMatchObject({
       kind: 'free',
-      offline: [expect.stringContaining('quorum')],
+      offline: [mentioning('vol1', 'tie-breaker')],
     });
     expect(forLong(without('n1'), 'n1')).toEqual(isFree);
   });

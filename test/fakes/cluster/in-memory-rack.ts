@@ -121,10 +121,11 @@ export class InMemoryRack {
   #open(stop: AbortSignal, emit: Emit): OpenRack {
     const { spec, clock, journal, machines } = this;
     const controlPlanes = spec.machines.filter(({ role }) => role === 'controlplane');
-    const cluster: Omit<ClusterAccess, 'kubeAt'> = {
+    const cluster: ClusterAccess = {
       talos: async ({ address }, use) => use(machines.client(address)),
       etcdCluster: (entries, signal) => queryEtcdCluster(entries, cluster.talos, signal, controlPlanes),
       kube: (use) => use(this.kubernetes.client),
+      kubeAt: (_entry, use) => use(this.kubernetes.client),
     };
     const addresses = machines.all.map(({ leased }) => leased);
     return {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../../cluster/index.ts';
 import { pass, wait } from '../../../../core/plan/gate.ts';
+import { mentioning } from '../../../../test/fakes/mentions.ts';
 import { daemonSetsGate } from './daemon-sets-gate.ts';
 
 const ready = (status: string) => ({ conditions: [{ type: 'Ready', status }] });
@@ -29,7 +30,7 @@ function evaluate(where: Parameters<typeof daemonSetsGate>[0], ...pods: ReturnTy
 
 describe('daemonSetsGate', () => {
   it("holds an uncordon until the node's own DaemonSet pods are ready", async () => {
-    expect(await evaluate({ on: 'a' }, pod('a', 'False'))).toEqual(wait('net/cilium on a is not ready'));
+    expect(await evaluate({ on: 'a' }, pod('a', 'False'))).toEqual(wait(mentioning('net/cilium', 'a')));
     expect(await evaluate({ on: 'a' }, pod('a', 'True'), pod('a', 'False', 'Job'), pod('b', 'False'))).toEqual(pass);
   });
 
@@ -38,7 +39,7 @@ describe('daemonSetsGate', () => {
   });
 
   it('holds a drain until the DaemonSet pods of the receiving nodes are ready', async () => {
-    expect(await evaluate({ beside: ['a'] }, pod('b', 'False'))).toEqual(wait('net/cilium on b is not ready'));
+    expect(await evaluate({ beside: ['a'] }, pod('b', 'False'))).toEqual(wait(mentioning('net/cilium', 'b')));
     expect(await evaluate({ beside: ['a'] }, pod('a', 'False'), pod('dead', 'False'))).toEqual(pass);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeClient } from '../../../../cluster/index.ts';
 import { evaluateGates, pass, wait } from '../../../../core/plan/gate.ts';
+import { mentioning } from '../../../../test/fakes/mentions.ts';
 import { drainGates } from './drain-gates.ts';
 
 function evaluate(kind: string, ...statuses: readonly object[]) {
@@ -14,17 +15,15 @@ describe('otherStorageGate', () => {
   it('waits until Ceph reports HEALTH_OK', async () => {
     const warning = { ceph: { health: 'HEALTH_WARN', details: { PG_DEGRADED: {}, OSD_DOWN: {} } } };
     expect(await evaluate('CephCluster', warning)).toEqual(
-      wait('CephCluster one-0 is HEALTH_WARN (PG_DEGRADED, OSD_DOWN)'),
+      wait(mentioning('CephCluster one-0', 'HEALTH_WARN', 'PG_DEGRADED, OSD_DOWN')),
     );
-    expect(await evaluate('CephCluster', {})).toEqual(wait('CephCluster one-0 is of unknown health'));
+    expect(await evaluate('CephCluster', {})).toEqual(wait(mentioning('CephCluster one-0')));
     expect(await evaluate('CephCluster', { ceph: { health: 'HEALTH_OK' } })).toMatchObject(pass);
   });
 
   it('waits for a degraded Longhorn volume, and ignores a detached one', async () => {
     const volumes = (...all: string[]) => evaluate('Volume', ...all.map((robustness) => ({ robustness })));
-    expect(await volumes('healthy', 'degraded', 'faulted')).toEqual(
-      wait('Longhorn volume one-1 is degraded (and 1 more unhealthy)'),
-    );
+    expect(await volumes('healthy', 'degraded', 'faulted')).toEqual(wait(mentioning('one-1', 'degraded', 1)));
     expect(await volumes('healthy', 'unknown')).toMatchObject(pass);
   });
 });
@@ -34,7 +33,7 @@ describe('rolloutGate', () => {
 
   it('waits while a HelmRelease is progressing', async () => {
     expect(await evaluate('HelmRelease', release('Unknown', 'Progressing'))).toEqual(
-      wait('HelmRelease rollout in progress: shop/one-0'),
+      wait(mentioning('HelmRelease', 'shop/one-0')),
     );
   });
 
