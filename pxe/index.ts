@@ -24,13 +24,14 @@ export { ConfigUrls } from './http/config-urls.ts';
 export { findLoaders } from './ipxe/find-loaders.ts';
 export { loaderNames } from './ipxe/loader-names.ts';
 export { ipmiPower } from './power/ipmi-power.ts';
-export type { FollowConsole, MachinePower, PowerLogin, PowerState } from './power/machine-power.ts';
+export type { FollowConsole, MachinePower, PowerLogin, PowerState, VirtualMedia } from './power/machine-power.ts';
 export { programPower } from './power/program-power.ts';
 export { redfishPower } from './power/redfish/redfish-power.ts';
 export { ipmiConsole } from './power/serial-console.ts';
 export { wakeOnLan } from './power/wake-on-lan.ts';
 export type { DhcpServerKind } from './print-dhcp/dhcp-server-kinds.ts';
 export { printDhcp } from './print-dhcp/print-dhcp.ts';
+export { handleHttp } from './serving/handle-http.ts';
 export {
   type BootInterface,
   type BootPorts,

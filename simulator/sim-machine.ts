@@ -2,6 +2,7 @@ import type { Clock } from '../core/ports.ts';
 import type { ResponseDelay } from './api/response-delay.ts';
 import { showBootMenu } from './bmc/boot-menu.ts';
 import { serialConsole } from './bmc/serial-console.ts';
+import { VirtualDrive } from './bmc/virtual-drive.ts';
 import type { ClusterFabric } from './cluster-fabric.ts';
 import { SimDisk } from './disk/sim-disk.ts';
 import { connectToLan } from './network/lan-relay.ts';
@@ -32,6 +33,7 @@ interface RackOfMachine {
 export class SimMachine {
   readonly scenario: MachineScenario;
   readonly disks: SimDisk[];
+  readonly drive = new VirtualDrive();
   readonly #counters = noCounts();
   readonly #rack: RackOfMachine;
   readonly #host: TalosHost;
@@ -125,7 +127,7 @@ export class SimMachine {
     this.#node?.change({});
   }
 
-  /** Boot order: network, then disk, then start over. */
+  /** Boot order: virtual media if the BMC selects it, then network, then disk, then start over. */
   async #live(signal: AbortSignal, skipsFirmware: boolean): Promise<void> {
     const host = this.#host;
     const world = this.#worldFor(host, signal);
@@ -139,6 +141,12 @@ export class SimMachine {
     };
     if (skipsFirmware && (await runUntilOff('kexec'))) return;
     while (await sleepUnlessAborted(host.random.around(pace.powerOnSelfTest), host.clock, signal)) {
+      if (this.drive.isNextBoot && (await this.drive.boot())) {
+        // The ISO has `talos.halt_if_installed`.
+        if (this.disks.some(({ install }) => install?.config !== undefined)) return aborted(signal);
+        if (await runUntilOff('network')) return;
+        continue;
+      }
       const isFetched = await bootFromNetwork(world);
       if (isFetched) this.#counters.networkBoots += 1;
       else if (!this.disks.some((disk) => disk.install !== undefined && disk.isBootable)) continue;

@@ -23,6 +23,7 @@ export interface SimRack {
   /** Controls one machine's power, disks and failures. */
   machine(name: string): {
     readonly disks: SimDisk[];
+    readonly drive: SimMachine['drive'];
     readonly isOn: boolean;
     powerOn(): void;
     powerOff(): Promise<void>;
@@ -99,6 +100,7 @@ export async function startRack(
           const { uuid } = machine.scenario;
           const board = {
             uuid,
+            drive: machine.drive,
             isOn: () => machine.isOn,
             on: () => powerOn(machine),
             off: () => machine.powerOff(),
@@ -115,6 +117,7 @@ export async function startRack(
       if (found === undefined) throw new RangeError(`no machine ${name} in this rack`);
       return {
         disks: found.disks,
+        drive: found.drive,
         get isOn() {
           return found.isOn;
         },

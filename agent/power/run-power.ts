@@ -2,8 +2,10 @@ import type { ExitCode } from '../../core/fault.ts';
 import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { MachinePower } from '../../pxe/index.ts';
+import { discoveryTimeout } from '../../rack/discovery/discovery-plan.ts';
 import { ensureMachine } from '../../rack/machines/matching/ensure-machine.ts';
 import { describeRemoval } from '../../rack/memory/removed-machines.ts';
+import { asMediaMachine, attachMediaStep, ejectMediaStep } from '../../rack/power/media-steps.ts';
 import { powerOffStep } from '../../rack/power/power-off.ts';
 import { powerOnStep } from '../../rack/power/power-on.ts';
 import { requirePowerControl } from '../../rack/power/require-power-control.ts';
@@ -100,9 +102,7 @@ function planPower(
   const claimed = isKubeReachable ? [rack.claim.step] : [];
   let before = claimed.map(({ id }) => id);
   const steps = switched.flatMap(({ entry, power }): readonly Step[] => {
-    // A machine that is not installed has nothing to boot from its disk.
-    const fromNetwork = rack.memory.installOf(entry.name).wasStarted ? undefined : { emit };
-    if (request === 'on') return [powerOnStep({ entry, power, after: [], clock, fromNetwork })];
+    if (request === 'on') return powerOnSteps(rack, { entry, power }, []);
     const member = members.find((one) => one.entry === entry);
     const off = powerOffStep({
       ...{ name: entry.name, power, clock },
@@ -110,16 +110,26 @@ function planPower(
       after: member === undefined ? [] : before,
       ...(member === undefined ? {} : memberGates(rack, member, { isKubeReachable }, policy)),
     });
-    const on =
-      request === 'cycle'
-        ? [powerOnStep({ entry, power, after: [off.id], clock, waitsBeforePowerOn: true, fromNetwork })]
-        : [];
+    const on = request === 'cycle' ? powerOnSteps(rack, { entry, power }, [off.id]) : [];
     // A machine that was unreachable may be out of service, and then gets no LINSTOR satellite until `recover` runs.
     const comesBack = isKubeReachable && member?.observation !== undefined;
-    const syncChecks = comesBack ? on.flatMap(({ id }) => checkVolumesAfterReboot(entry.name, deps, [id])) : [];
+    const syncChecks = comesBack
+      ? on.slice(-1).flatMap(({ id }) => checkVolumesAfterReboot(entry.name, deps, [id]))
+      : [];
     const own = [off, ...on, ...syncChecks];
     if (member !== undefined) before = own.slice(-1).map(({ id }) => id);
     return own;
   });
   return [...claimed, ...steps];
+}
+
+/** A machine that is not installed has nothing to boot from its disk, so it boots from the network or the ISO. */
+function powerOnSteps(rack: OpenRack, { entry, power }: Switched, after: readonly string[]): readonly Step[] {
+  const common = { entry, power, clock: rack.ports.clock, waitsBeforePowerOn: after.length > 0 };
+  if (rack.memory.installOf(entry.name).wasStarted) return [powerOnStep({ ...common, after })];
+  const machine = asMediaMachine(rack, entry, power);
+  if (machine === undefined) return [powerOnStep({ ...common, after, fromNetwork: { emit: rack.options.emit } })];
+  const attach = attachMediaStep(rack, machine, after);
+  const on = powerOnStep({ ...common, after: [attach.id] });
+  return [attach, on, ejectMediaStep(rack, machine, { after: [on.id], timeout: discoveryTimeout })];
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { bmcReport } from './bmc-report.ts';
 
 /**
  * The output of `get machines -o json` and `describe machine -o json`: a stable format, described in docs/discovery.md.
@@ -140,6 +141,8 @@ export const machineReport = z.strictObject({
   system: system.optional(),
   processors: z.array(processor).optional(),
   memory: memory.optional(),
+  /** Read only by `describe machine`. */
+  bmc: bmcReport.optional(),
   firmwareMode: z.enum(['uefi', 'bios']).optional(),
   secureBoot: z.boolean().optional(),
   switchPorts: z.array(z.strictObject({ link: z.string(), switch: z.string(), port: z.string() })).optional(),

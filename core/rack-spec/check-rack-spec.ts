@@ -8,6 +8,7 @@ import { checkPower } from './checks/check-power.ts';
 import { checkDualStack, checkEndpoint } from './checks/check-routing.ts';
 import { checkPools, checkStorageSettings } from './checks/check-storage.ts';
 import { checkVersions } from './checks/check-versions.ts';
+import { checkVirtualMedia } from './checks/check-virtual-media.ts';
 import type { ReportIssue } from './checks/report-issue.ts';
 import { rackShape } from './rack-spec.ts';
 import { resolveClasses } from './resolve-classes.ts';
@@ -32,6 +33,7 @@ const checks = [
   checkNetworks,
   checkNodeSubnets,
   checkPower,
+  checkVirtualMedia,
   checkPools,
   checkStorageSettings,
 ];

@@ -2,7 +2,7 @@ import type { Architecture } from '../decision/client-architecture.ts';
 
 /** One file from the Image Factory. */
 export interface Asset {
-  readonly kind: 'uki' | 'command-line';
+  readonly kind: 'uki' | 'command-line' | 'iso';
   readonly architecture: Architecture;
   /** Its path in any factory and its key in the lock file: `SCHEMATIC/VERSION/NAME`. */
   readonly key: string;
@@ -17,14 +17,20 @@ export interface AssetSelection {
   readonly architectures: readonly Architecture[];
   /** Whether to use the image signed for Secure Boot. */
   readonly secureBoot: boolean;
+  /** The architectures that also need the ISO, for virtual media. */
+  readonly isoArchitectures?: readonly Architecture[];
 }
 
-/** Lists the assets for each architecture: the UKI, and this version's kernel command line as a text file. */
-export function assetsOf({ schematic, version, architectures, secureBoot }: AssetSelection): readonly Asset[] {
+/** Lists the assets for each architecture: the UKI, this version's kernel command line as a text file, and any ISO. */
+export function assetsOf(selection: AssetSelection): readonly Asset[] {
+  const { schematic, version, architectures, secureBoot, isoArchitectures = [] } = selection;
   const suffix = secureBoot ? '-secureboot' : '';
   return architectures.flatMap((architecture): Asset[] => [
     { kind: 'uki', architecture, key: `${schematic}/${version}/metal-${architecture}${suffix}-uki.efi` },
     { kind: 'command-line', architecture, key: `${schematic}/${version}/cmdline-metal-${architecture}${suffix}` },
+    ...(isoArchitectures.includes(architecture)
+      ? [{ kind: 'iso' as const, architecture, key: `${schematic}/${version}/metal-${architecture}${suffix}.iso` }]
+      : []),
   ]);
 }
 

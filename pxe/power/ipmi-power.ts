@@ -1,6 +1,7 @@
 import type { RunProgram } from '../../core/ports.ts';
 import { seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
+import { describeOverIpmi } from './ipmi-report.ts';
 import type { MachinePower, PowerLogin } from './machine-power.ts';
 import { ipmitoolMissing, powerRefused } from './power-faults.ts';
 
@@ -53,6 +54,7 @@ export function ipmiPower(target: IpmiTarget, runProgram: RunProgram): MachinePo
     off: (how, signal) =>
       execute(['chassis', 'power', how === 'gently' ? 'soft' : 'off'], 'power off the machine', signal),
     identify: (isOn, signal) => execute(['chassis', 'identify', isOn ? 'force' : '0'], 'set the identify LED', signal),
+    describe: (signal) => describeOverIpmi((args, what) => run(args, what, signal)),
     async bootFromNetworkOnce(signal) {
       const what = 'set a one-time network boot';
       const output = await run(['chassis', 'bootdev', 'pxe', 'options=efiboot'], what, signal);

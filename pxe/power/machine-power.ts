@@ -1,3 +1,5 @@
+import type { BmcReport } from '../../core/machines/bmc-report.ts';
+
 /** `changing`: a power transition is in progress. */
 export type PowerState = 'on' | 'off' | 'changing';
 
@@ -9,6 +11,16 @@ export type FollowConsole = (
   onText: (text: string, press: (keys: string) => void) => void,
   signal: AbortSignal,
 ) => Promise<void>;
+
+/** The virtual CD drive of a BMC. An image is recognised by the file name that its URL ends in. */
+export interface VirtualMedia {
+  isInserted(fileName: string, signal: AbortSignal): Promise<boolean>;
+  /** Some BMCs finish this later; `isInserted` confirms it. Another image is ejected only if `mayReplace` is set. */
+  insert(url: string, options: { readonly mayReplace: boolean }, signal: AbortSignal): Promise<void>;
+  eject(fileName: string, signal: AbortSignal): Promise<void>;
+  /** Makes the next boot, and only that one, a boot from the virtual drive. */
+  bootOnce(signal: AbortSignal): Promise<void>;
+}
 
 /** Power control for one machine. Calls reject with a fault from power-faults.ts or from the underlying port. */
 export interface MachinePower {
@@ -28,6 +40,10 @@ export interface MachinePower {
   bootFromNetworkOnce(signal: AbortSignal): Promise<void>;
   /** Absent if the driver has no serial console. */
   readonly followConsole?: FollowConsole;
+  /** Redfish only. */
+  readonly media?: VirtualMedia;
+  /** Reads firmware versions and hardware health. Absent if the driver is not a BMC. */
+  readonly describe?: (signal: AbortSignal) => Promise<BmcReport>;
 }
 
 /** BMC credentials. */

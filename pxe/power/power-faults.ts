@@ -53,3 +53,12 @@ export const systemAmbiguous = defineFault<{ by: string; uuid: string | undefine
     remedy: () => 'Correct bmc.address or uuid for the machine in the rack file.',
   },
 );
+
+export const mediaUnavailable = defineFault<{ by: string; why: string }>('pxe/virtual-media-unavailable', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ by, why }) => `${by} cannot attach the Talos ISO: ${why}`,
+  state: unchanged,
+  remedy: () =>
+    'Power the machine off or eject the other image. If the BMC has no drive, check whether virtual media needs a licence.',
+});

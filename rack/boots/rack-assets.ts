@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { isoOf, usesVirtualMedia } from '../../core/rack-spec/virtual-media.ts';
 import {
   type AssetCache,
   type AssetConfig,
@@ -21,7 +22,7 @@ export interface RackAssets {
 }
 
 export interface RackAssetsOptions {
-  readonly spec: Pick<RackSpec, 'talos' | 'boot'>;
+  readonly spec: Pick<RackSpec, 'talos' | 'boot'> & Partial<Pick<RackSpec, 'machines'>>;
   /** The rack file's directory, which also holds the lock file. */
   readonly directory: string;
   readonly cache: AssetCache;
@@ -32,15 +33,23 @@ export interface RackAssetsOptions {
 const architectures = ['amd64', 'arm64'] as const;
 
 /** Derives a rack's Image Factory assets from its spec, with the lock file and cache locations. */
-export function rackAssets({ spec: { talos, boot }, directory, cache, certificate }: RackAssetsOptions): RackAssets {
+export function rackAssets({
+  spec: { talos, boot, machines = [] },
+  directory,
+  cache,
+  certificate,
+}: RackAssetsOptions): RackAssets {
   // Keys omitted in the rack file are also omitted from the schematic.
   const schematic = typeof talos.schematic === 'string' ? talos.schematic : ((talos.schematic ?? {}) as Schematic);
   const { factory = publicFactory } = talos;
+  const isos = machines.filter((one) => usesVirtualMedia({ boot }, one)).map((one) => isoOf({ boot }, one));
+  const isoArchitectures = isos.flatMap((iso) => (iso !== undefined && 'asset' in iso ? iso.asset : []));
   return {
     site: {
       schematic: typeof schematic === 'string' ? schematic : schematicId(schematic),
       version: talos.version,
       architectures: boot.assets?.architectures ?? architectures.filter((one) => boot.uki[one] !== undefined),
+      ...(isoArchitectures.length === 0 ? {} : { isoArchitectures }),
       secureBoot: talos.secureBoot === true,
       factory: factory.includes('://') ? factory : `https://${factory}`,
       lockPath: join(directory, lockFileName),

@@ -1,10 +1,13 @@
-import { serveNetworkBoot } from '../run/serve-network-boot.ts';
 import type { Rack } from '../../core/machines/rack.ts';
+import type { Plan } from '../../core/plan/step.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { usesVirtualMedia } from '../../core/rack-spec/virtual-media.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { resolveMachine } from '../machines/matching/resolve-machines.ts';
+import { asMediaMachine, ejectMediaStep } from '../power/media-steps.ts';
 import type { OpenRack } from '../run/open-rack.ts';
 import { outcomeOf, type RunOutcome } from '../run/run-outcome.ts';
+import { serveNetworkBoot } from '../run/serve-network-boot.ts';
 import { discoveryPlan } from './discovery-plan.ts';
 import { powerOnMachines } from './power-on-machines.ts';
 
@@ -37,14 +40,29 @@ export async function discoverRack(
     findRemoved: memory.findRemoved,
     timeout,
   }).filter(({ machine }) => machine === undefined || concerns(machine));
+  const ejections = options.readOnly ? [] : await ejectionsOf(open, timeout, concerns);
   for (;;) {
-    const early = outcomeOf(await open.execute(discovery));
+    const early = outcomeOf(await open.execute([...discovery, ...ejections]));
     if (early !== undefined) return { early };
     // One machine may become unreachable while others are being discovered.
     const rack = watch.rack();
     if (areAllReachable(options.rackFile.spec, rack, concerns)) return { rack };
     await serveIfMissing();
   }
+}
+
+/** No install starts while the ISO is attached, so machines whose install has started are skipped. */
+async function ejectionsOf(open: OpenRack, timeout: Millis, concerns: (machine: string) => boolean): Promise<Plan> {
+  const { spec } = open.options.rackFile;
+  const steps = spec.machines
+    .filter(
+      (entry) => concerns(entry.name) && usesVirtualMedia(spec, entry) && !open.memory.installOf(entry.name).wasStarted,
+    )
+    .map(async (entry) => {
+      const machine = asMediaMachine(open, entry, await open.power(entry));
+      return machine === undefined ? [] : [ejectMediaStep(open, machine, { after: [], timeout })];
+    });
+  return (await Promise.all(steps)).flat();
 }
 
 function areAllReachable(spec: RackSpec, rack: Rack, concerns: (machine: string) => boolean): boolean {

@@ -8,6 +8,7 @@ import { discoveryPlan, discoveryTimeout } from './discovery-plan.ts';
 
 const mac = parseMac('52:54:00:00:00:01')!;
 const spec = {
+  boot: { through: 'auto' },
   network: { subnet: '10.0.0.0/16' },
   machines: [{ name: 'cp-1', role: 'controlplane', mac, address: '10.0.0.11', disk: { transport: 'nvme' } }],
 } as unknown as RackSpec;

@@ -2,6 +2,7 @@ import type { SourceLocation } from '../../core/fault.ts';
 import type { Rack } from '../../core/machines/rack.ts';
 import { blocked, done, type Plan, type Verdict } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { usesVirtualMedia } from '../../core/rack-spec/virtual-media.ts';
 import { isRefused } from '../../core/values/is-refused.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { invalidRackFileFault } from '../file/rack-file-faults.ts';
@@ -68,7 +69,8 @@ function checkDiscovered(
     // In a small subnet the scan would have found it; see `addressesNearby`.
     const isNearby = addressesNearby(spec.network.subnet).length > 0;
     const elsewhere = isNearby ? '' : '; if it is already in maintenance mode, pass its address with --address';
-    return blocked(`not seen yet; power it on and boot it from the network${elsewhere}`);
+    const source = usesVirtualMedia(spec, entry) ? 'the ISO' : 'the network';
+    return blocked(`not seen yet; power it on and boot it from ${source}${elsewhere}`);
   }
   if (resolution.kind === 'held') return blocked(`held: ${resolution.reason}`);
   const { talos, boot, address, addresses = [] } = resolution.machine;

@@ -15,6 +15,8 @@ export function withBootSettings(intent: BootIntent, spec: RackSpec): BootIntent
     return localDisk === 'silence' ? intent : { ...intent, through: localDisk };
   }
   const through = entry?.boot?.through ?? spec.boot.through;
+  if (through === 'virtual-media')
+    return { kind: 'hold', ...(entry && { machine: entry.name }), reason: 'boot.through is virtual-media' };
   const config = entry === undefined ? [] : maintenanceConfigOf(spec, entry);
   return {
     ...intent,

@@ -19,6 +19,7 @@ import type {
 } from '../../core/ports.ts';
 import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
+import { usesOnlyVirtualMedia } from '../../core/rack-spec/virtual-media.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { AssetCache, type CachePorts, type MachinePower, type PowerLogin } from '../../pxe/index.ts';
 import type { TalosPool } from '../../talos/index.ts';
@@ -30,6 +31,7 @@ import { ReadCache } from '../access/read-cache.ts';
 import type { TalosconfigChoice } from '../access/read-talosconfig.ts';
 import { temporaryKubeconfig } from '../access/temporary-kubeconfig.ts';
 import { type BootServerSwitch, bootServerSwitch } from '../boots/boot-server-switch.ts';
+import { type MediaServer, mediaServer } from '../boots/media-server.ts';
 import { serveRack } from '../boots/serve-rack.ts';
 import { type ControlWatch, watchControlRequests } from '../control/watch-control-requests.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
@@ -150,6 +152,8 @@ export interface OpenRack {
   execute(plan: Plan): Promise<PlanResult>;
   /** Start it before a machine is network-booted. */
   readonly bootServer: BootServerSwitch;
+  /** It listens only once a machine's ISO is served. */
+  readonly media: MediaServer;
   /** Polls known machines and, unless `boots` is false, serves network boots. Returns a function that stops both. */
   serve(options?: { readonly boots?: boolean }): Promise<() => Promise<void>>;
   /** Flushes the inventory and releases the cluster lock. */
@@ -229,8 +233,10 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   });
   const powerOf = rackPower({ ...options, spec }, ports);
   const consoles = rackConsoles(clock);
-  const bootServer = bootServerSwitch((mayAnswer) => {
-    const cache = new AssetCache(options.cacheDirectory, ports);
+  const cache = new AssetCache(options.cacheDirectory, ports);
+  const media = mediaServer({ ...ports, spec, directory, stateDirectory, cache, emit });
+  const bootServer = bootServerSwitch(async (mayAnswer) => {
+    if (usesOnlyVirtualMedia(spec) && spec.boot.dhcp !== 'full') return { close: async () => undefined };
     const { discoverFor, allowInterfaces } = options;
     return serveRack({
       spec,
@@ -267,6 +273,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     },
     execute: (plan) => runPlan({ plan, journal, clock, emit, pollEvery, pause, stop }),
     bootServer,
+    media,
     async serve({ boots = true } = {}) {
       const leaving = new AbortController();
       if (boots) await bootServer.start();
@@ -279,7 +286,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     // The inventory holds only hints, so a failed flush does not change the outcome of the run.
     async close() {
       const kept = inventory.flush().catch(() => undefined);
-      await Promise.all([kept, claim.release(), requests.close(), consoles.close()]);
+      await Promise.all([kept, claim.release(), requests.close(), consoles.close(), media.close()]);
       pool.close();
     },
   };

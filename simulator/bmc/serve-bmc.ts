@@ -2,10 +2,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import { json } from 'node:stream/consumers';
 import type { Identity } from '../sim-pki.ts';
+import type { VirtualDrive } from './virtual-drive.ts';
 
 /** The machine that a BMC controls. */
 export interface BmcMachine {
   readonly uuid: string;
+  readonly drive: VirtualDrive;
   isOn(): boolean;
   on(): void;
   /** Resolves when the machine has stopped. */
@@ -23,8 +25,10 @@ export interface BmcScenario {
 }
 
 const systemPath = '/redfish/v1/Systems/1';
+const managerPath = '/redfish/v1/Managers/1';
+const drivePath = `${systemPath}/VirtualMedia/Cd`;
 
-/** Serves the Redfish power and boot API of one machine, in the same format as sushy-tools, which test/interop uses. */
+/** Serves the Redfish power, boot and virtual media API of one machine, in the same format as sushy-tools, which test/interop uses. */
 export async function serveBmc(
   machine: BmcMachine,
   address: string,
@@ -33,7 +37,7 @@ export async function serveBmc(
   const boot: Record<string, unknown> = {
     BootSourceOverrideEnabled: 'Disabled',
     BootSourceOverrideTarget: 'None',
-    'BootSourceOverrideTarget@Redfish.AllowableValues': ['None', 'Pxe', 'Hdd', 'BiosSetup'],
+    'BootSourceOverrideTarget@Redfish.AllowableValues': ['None', 'Pxe', 'Cd', 'Hdd', 'BiosSetup'],
     BootSourceOverrideMode: 'UEFI',
   };
   let lamp = 'Off';
@@ -43,6 +47,10 @@ export async function serveBmc(
     UUID: machine.uuid.toUpperCase(),
     PowerState: machine.isOn() ? 'On' : 'Off',
     IndicatorLED: lamp,
+    BiosVersion: '2.1.4',
+    Status: { State: 'Enabled', Health: 'OK', HealthRollup: 'OK' },
+    Links: { ManagedBy: [{ '@odata.id': managerPath }] },
+    VirtualMedia: { '@odata.id': `${systemPath}/VirtualMedia` },
     Boot: boot,
     Actions: {
       '#ComputerSystem.Reset': {
@@ -55,6 +63,17 @@ export async function serveBmc(
     '/redfish/v1/': () => ({ RedfishVersion: '1.15.0', Systems: { '@odata.id': '/redfish/v1/Systems' } }),
     '/redfish/v1/Systems': () => ({ Members: [{ '@odata.id': systemPath }] }),
     [systemPath]: system,
+    [managerPath]: () => ({ FirmwareVersion: '1.00' }),
+    [`${systemPath}/VirtualMedia`]: () => ({ Members: [{ '@odata.id': drivePath }] }),
+    [drivePath]: () => ({
+      MediaTypes: ['CD', 'DVD'],
+      Image: machine.drive.image ?? '',
+      Inserted: machine.drive.image !== undefined,
+      Actions: {
+        '#VirtualMedia.InsertMedia': { target: `${drivePath}/Actions/VirtualMedia.InsertMedia` },
+        '#VirtualMedia.EjectMedia': { target: `${drivePath}/Actions/VirtualMedia.EjectMedia` },
+      },
+    }),
   };
   const reset = (type: unknown) => {
     if (type === 'On') machine.on();
@@ -66,6 +85,7 @@ export async function serveBmc(
     lamp = IndicatorLED ?? lamp;
     if (boot['BootSourceOverrideTarget'] === 'Pxe' && boot['BootSourceOverrideEnabled'] === 'Once')
       machine.netbootOnce();
+    if (Boot !== undefined) machine.drive.isNextBoot = Boot['BootSourceOverrideTarget'] === 'Cd';
   };
   const handle = async (request: IncomingMessage, response: ServerResponse) => {
     const { method, url = '', headers } = request;
@@ -78,7 +98,11 @@ export async function serveBmc(
     }
     const body = (await json(request)) as Record<string, unknown>;
     if (method === 'PATCH') change(body);
-    else reset(body['ResetType']);
+    else if (url.endsWith('EjectMedia')) machine.drive.image = undefined;
+    else if (url.endsWith('InsertMedia')) {
+      if (!(await machine.drive.insert(String(body['Image']))))
+        return void answer(400, { error: { message: 'Cannot download virtual media' } });
+    } else reset(body['ResetType']);
     answer(204);
   };
   const server = createServer({ key: identity.key, cert: identity.cert }, (request, response) => {

@@ -10,6 +10,7 @@ export function describeMachine(machine: MachineReport, style: Pick<TerminalStyl
   return [
     ...identityLines(machine),
     ...hardwareLines(machine),
+    ...bmcLines(machine),
     ...section('Processors', machine.processors?.map(processorLine)),
     ...section('Memory modules', machine.memory?.modules.map(moduleLine)),
     ...section('Links', machine.links?.map(linkLine)),
@@ -61,6 +62,17 @@ function hardwareLines({ system, firmwareMode, secureBoot, memory, switchPorts =
     field('Secure Boot', secureBoot === undefined ? undefined : secureBoot ? 'on' : 'off'),
     field('Memory', memory === undefined ? undefined : renderMebibytes(memory.totalMiB)),
     ...switchPorts.map((one) => field('Switch port', `${one.link} to ${one.switch} ${one.port}`)),
+  ];
+}
+
+function bmcLines({ bmc }: MachineReport): string[] {
+  if (bmc === undefined) return [];
+  return [
+    field('BIOS version', bmc.biosVersion),
+    field('BMC firmware', bmc.firmwareVersion),
+    field('Health', bmc.health),
+    ...bmc.problems.map(({ component, health }) => `  ${component}: ${health}`),
+    ...bmc.unread.map((why) => `  not read: ${why}`),
   ];
 }
 

@@ -1,9 +1,12 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { usesVirtualMedia } from '../../../core/rack-spec/virtual-media.ts';
 import { readEtcdMembership } from '../../../rack/access/etcd-state.ts';
 import { isEtcdUnreachable, removeMember } from '../../../rack/access/remove-member.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import { type DiskId, systemIdOf } from '../../../rack/machines/matching/resolve-disk.ts';
+import { asMediaMachine, attachForReboot } from '../../../rack/power/media-steps.ts';
+import { requirePowerControl } from '../../../rack/power/require-power-control.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { readSystemVolumes } from '../../../talos/index.ts';
 import type { DisruptionPolicy } from '../../disruption/gates/disruption-policy.ts';
@@ -80,7 +83,13 @@ export function resetDeps(
         const volumes = await talos({ ...entry, address }, (client) => readSystemVolumes(client, { signal }));
         return otherWipedDisks(name, observation, volumes);
       },
-      forget: () => memory.forgetInstall(name, `${name} is reset`),
+      async forget() {
+        const withMedia =
+          usesVirtualMedia(spec, entry) &&
+          asMediaMachine(rack, entry, requirePowerControl(entry, await rack.power(entry)));
+        if (withMedia) await attachForReboot(rack, withMedia, options.stop);
+        await memory.forgetInstall(name, `${name} is reset`);
+      },
       async reset({ address, disks }, signal) {
         for (const id of approved === undefined ? [] : [approved, ...approvedOthers]) {
           const disk = disks.find((one) => systemIdOf(one, disks) === id);

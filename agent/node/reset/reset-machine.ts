@@ -50,7 +50,7 @@ export interface ResetMachine {
   /** Whether a gate of this step queries LINSTOR. If not, a machine with DRBD in use is never reset. */
   readonly isLinstorGated?: boolean;
   readonly find: FindMachine;
-  /** Records that the machine is no longer installed, so that it is allowed to network-boot. */
+  /** Lets the machine boot Talos again: attaches any virtual media, and records that it is no longer installed. */
   readonly forget: () => Promise<void>;
   readonly reset: (observation: TalosObservation, signal: AbortSignal) => Promise<void>;
 }

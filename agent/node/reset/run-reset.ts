@@ -3,11 +3,14 @@ import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Gate } from '../../../core/plan/gate.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { usesVirtualMedia } from '../../../core/rack-spec/virtual-media.ts';
 import type { Millis } from '../../../core/values/millis.ts';
 import { discoveryPlan } from '../../../rack/discovery/discovery-plan.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { resolveMachine } from '../../../rack/machines/matching/resolve-machines.ts';
 import { resetStepId } from '../../../rack/memory/machine-history.ts';
+import { asMediaMachine, ejectMediaStep } from '../../../rack/power/media-steps.ts';
+import { requirePowerControl } from '../../../rack/power/require-power-control.ts';
 import { type Approval, requestApproval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { type Proposal, runProposal } from '../../../rack/run/operate.ts';
@@ -77,6 +80,11 @@ export async function proposeReset(
   const { rackFile, machine: name, approval, offlineBecause, stop } = options;
   const entry = entryOf(options);
   await serveIfAbsent(rack, entry);
+  const withMedia = usesVirtualMedia(rackFile.spec, entry)
+    ? asMediaMachine(rack, entry, requirePowerControl(entry, await rack.power(entry)))
+    : undefined;
+  // An interrupted reset may have left the machine booting from the ISO.
+  if (withMedia !== undefined) await rack.media.serve(entry);
   const isInProgress = (machine: string) => machine === name;
   const discovery = discoveryPlan({ ...rackFile, ...watch, isInProgress, timeout: options.discoveryTimeout });
   const early = outcomeOf(await rack.execute(discovery.filter(({ machine }) => machine === name)));
@@ -101,7 +109,10 @@ export async function proposeReset(
   const isKubeReachable = await isKubernetesReachable(rack);
   const isRunning = talos?.mode !== 'maintenance';
   const deps = resetDeps(rack, entry, { isKubeReachable, isRunning, approved, approvedOthers }, { offlineBecause });
-  const plan = resetPlan({ ...deps, copies: tighten(deps.copies) });
+  const plan = [
+    ...resetPlan({ ...deps, copies: tighten(deps.copies) }),
+    ...(withMedia ? [ejectMediaStep(rack, withMedia, { after: [id], timeout: options.discoveryTimeout })] : []),
+  ];
   const spec = { ...rackFile.spec, machines: [entry] };
   const otherDisks = new Map([[name, others ?? []]]);
   const view = await viewPlan({ spec, rack: watch.rack(), disks, otherDisks, checks: [], blocked: new Map() }, plan);

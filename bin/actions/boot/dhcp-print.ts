@@ -51,7 +51,7 @@ async function renderDhcpOptions(rackPath: string | undefined, flags: PrintFlags
   const named = flags.arch ?? kept;
   const own = place && boot?.ipxe !== undefined ? resolve(place.directory, boot.ipxe) : undefined;
   const loaders = await loadersOf(flags, own, world);
-  const through = boot?.through === 'auto' ? undefined : boot?.through;
+  const through = boot?.through === 'auto' || boot?.through === 'virtual-media' ? undefined : boot?.through;
   if (through === 'ipxe') checkLoaders(loaders, named, world);
   const offers = {
     ukis: Object.fromEntries(named.map((one) => [one, 'the UKI'])),

@@ -7,6 +7,7 @@ import { showProgress } from '../../session/printing/show-progress.ts';
 import { collectMachines } from '../../session/rack/collect-machines.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';
+import { withBmcReport } from './with-bmc-report.ts';
 
 export interface DescribeFlags extends CollectFlags {
   readonly output: 'text' | 'json' | 'yaml';
@@ -22,7 +23,11 @@ export const describeMachine = (
     const { items } = await showProgress(world, 'Reading machines', (onProgress) =>
       collectMachines(path, flags, world, onProgress),
     );
-    const machine = selectMachine(items, wanted);
+    const found = selectMachine(items, wanted);
+    const machine =
+      path === undefined
+        ? found
+        : await showProgress(world, 'Reading the BMC', () => withBmcReport(found, path, flags, world));
     if (flags.output !== 'text') world.out.write(await renderDocument(machine, flags.output));
     else for (const line of renderMachine(machine, plainStyleOf(world))) world.out.write(`${line}\n`);
     return 0;

@@ -51,7 +51,14 @@ export const validate = (path: string, { output }: ValidateFlags, world: World):
     return 0;
   });
 
-const filesOf = ({ boot, flux }: RackSpec): readonly string[] =>
-  [boot.uki.amd64, boot.uki.arm64, boot.assets?.certificate, boot.ipxe, flux.manifest].filter(
-    (name) => name !== undefined,
-  );
+const filesOf = ({ boot, flux, machines }: RackSpec): readonly string[] =>
+  [
+    boot.uki.amd64,
+    boot.uki.arm64,
+    boot.assets?.certificate,
+    boot.ipxe,
+    boot.virtualMedia?.iso?.amd64,
+    boot.virtualMedia?.iso?.arm64,
+    ...machines.map((one) => one.boot?.iso),
+    flux.manifest,
+  ].filter((name) => name !== undefined);

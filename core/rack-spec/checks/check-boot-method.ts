@@ -33,7 +33,7 @@ export function checkBootMethod({ boot, classes = {}, machines }: RackFileSpec, 
   }
   if (dhcp !== 'off') return;
   for (const { path, way } of own) {
-    if (way?.through !== undefined && way.through !== boot.through)
+    if (way?.through !== undefined && way.through !== boot.through && way.through !== 'virtual-media')
       refuse(
         [...path, 'through'],
         `is ${way.through}, but with boot.dhcp: off an external server gives all machines the same boot method; allowed: ${boot.through}`,

@@ -3,6 +3,7 @@ import { factoryHost, isFactoryInstaller } from '../keys/installer-source.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
 import { talosOf } from '../talos-of.ts';
+import { usesVirtualMedia } from '../virtual-media.ts';
 import type { ReportIssue } from './report-issue.ts';
 
 export const ownersOf = ({ classes = {}, machines }: RackFileSpec) => [
@@ -29,12 +30,12 @@ export function checkImages(spec: RackFileSpec, refuse: ReportIssue): void {
         'requires a schematic: only an Image Factory has Secure Boot installers',
       );
   }
-  for (const {
-    owner: { architecture },
-    path,
-  } of owners) {
+  for (const { owner, path } of owners) {
+    const { architecture } = owner;
+    const inherited = 'class' in owner ? classOf(spec, owner)?.boot : undefined;
     if (
       architecture === undefined ||
+      usesVirtualMedia(spec, { boot: { ...inherited, ...owner.boot } }) ||
       boot.uki[architecture] !== undefined ||
       boot.assets?.architectures.includes(architecture)
     )

@@ -20,7 +20,7 @@ const assets = z.strictObject({
  * The boot method to use if the firmware supports several. Requests for other methods get no reply, so the firmware
  * falls through to its next boot option.
  */
-const bootMethod = z.enum(['auto', 'uefi-http', 'uefi-tftp', 'ipxe']);
+const bootMethod = z.enum(['auto', 'uefi-http', 'uefi-tftp', 'ipxe', 'virtual-media']);
 
 /**
  * How an installed machine that tries to network-boot is sent to its disk. `exit` and `sanboot` are iPXE commands;
@@ -29,7 +29,7 @@ const bootMethod = z.enum(['auto', 'uefi-http', 'uefi-tftp', 'ipxe']);
 const localDiskMethod = z.enum(['silence', 'not-found', 'exit', 'sanboot']);
 
 const bootMethodDescription =
-  'Boot method. auto: the first that the firmware requests. uefi-http, uefi-tftp or ipxe: only that method; other requests get no reply.';
+  'Boot method. auto: the first that the firmware requests. uefi-http, uefi-tftp or ipxe: only that method; other requests get no reply. virtual-media: an ISO attached through the Redfish BMC.';
 const localDiskDescription =
   'How an installed machine that tries to network-boot is sent to its disk. silence: no reply. not-found: a boot file that does not exist. exit or sanboot: that iPXE command.';
 
@@ -38,10 +38,31 @@ export const machineBoot = z
   .strictObject({
     through: bootMethod.optional().describe(bootMethodDescription),
     localDisk: localDiskMethod.optional().describe(localDiskDescription),
+    iso: z
+      .string()
+      .min(1)
+      .optional()
+      .describe('Its own ISO for virtual media, such as one with a static address, relative to the rack file.'),
   })
-  .refine((one) => one.through !== undefined || one.localDisk !== undefined, {
-    error: 'must have through, localDisk or both',
+  .refine((one) => (one.through ?? one.localDisk ?? one.iso) !== undefined, {
+    error: 'must have through, localDisk or iso',
   });
+
+const virtualMedia = z.strictObject({
+  iso: z
+    .strictObject({
+      amd64: z.string().min(1).optional().describe('ISO for amd64 machines.'),
+      arm64: z.string().min(1).optional().describe('ISO for arm64 machines.'),
+    })
+    .optional()
+    .describe('Talos ISO per architecture, relative to the rack file. Not needed with boot.assets.'),
+  address: ipv4
+    .optional()
+    .describe(
+      'Address of this host that BMCs fetch the ISO from. Defaults to one in their subnet, or else in network.subnet.',
+    ),
+  port: port.optional().describe('Port that the ISO is served on. Defaults to 8081.'),
+});
 
 const relayedPool = z.strictObject({
   subnet: subnet.describe('Subnet behind the relay.'),
@@ -61,6 +82,7 @@ export const bootSettings = z.strictObject({
     .optional()
     .describe('Directory with iPXE binaries for BIOS machines. Those installed on this host are found automatically.'),
   through: bootMethod.default('auto').describe(bootMethodDescription),
+  virtualMedia: virtualMedia.optional().describe('Settings for through: virtual-media.'),
   localDisk: localDiskMethod.default('silence').describe(localDiskDescription),
   maintenanceConfig: configPatches
     .default([])

@@ -15,16 +15,16 @@ const variants: readonly { readonly why: string; readonly boot: (now: RedfishObj
   { why: 'HPE DL160 Gen10 rejects additional properties (bmc-toolbox/bmclib#318)', boot: () => ({}) },
 ];
 
-/** Sets a one-time network boot. Fault `pxe/power-refused` if the BMC applies none of the variants. */
+/** Sets a one-time boot device. Fault `pxe/power-refused` if the BMC applies none of the variants. */
 export async function overrideBoot(
   calls: RedfishCalls,
   { path, content }: RedfishSystem,
-  by: string,
+  { by, device }: { readonly by: string; readonly device: 'network' | 'virtual media' },
   signal: AbortSignal,
 ): Promise<void> {
   const now = bootOf(content);
-  const target = targetOf(now);
-  const what = 'set a one-time network boot';
+  const target = device === 'network' ? networkTarget(now) : mediaTarget(now, content['Manufacturer']);
+  const what = `set a one-time ${device} boot`;
   // AMI keeps pending settings in a separate settings object (DMTF/Redfish-Tacklebox#144).
   const settings = (content['@Redfish.Settings'] as { SettingsObject?: unknown } | undefined)?.SettingsObject;
   const settingsPath = linkIn(settings);
@@ -50,8 +50,15 @@ export async function overrideBoot(
 const bootOf = (content: RedfishObject) => (content['Boot'] ?? {}) as RedfishObject;
 
 /** Picks the boot target. Firmware that only supports HTTP boot does not list PXE. */
-function targetOf(boot: RedfishObject): string {
+function networkTarget(boot: RedfishObject): string {
   const allowed = boot['BootSourceOverrideTarget@Redfish.AllowableValues'];
   const isHttpOnly = Array.isArray(allowed) && !allowed.includes('Pxe') && allowed.includes('UefiHttp');
   return isHttpOnly ? 'UefiHttp' : 'Pxe';
+}
+
+/** Most Supermicro boards present the virtual drive as `UsbCd`, and their `Cd` is a SATA drive. */
+function mediaTarget(boot: RedfishObject, manufacturer: unknown): string {
+  const allowed = [boot['BootSourceOverrideTarget@Redfish.AllowableValues']].flat();
+  const prefersUsb = /supermicro/i.test(String(manufacturer)) || !allowed.includes('Cd');
+  return prefersUsb && allowed.includes('UsbCd') ? 'UsbCd' : 'Cd';
 }

@@ -19,7 +19,7 @@ export async function findSystem(
 ): Promise<RedfishSystem> {
   const root = await calls.get('/redfish/v1/', signal);
   const { Members: members } = await calls.get(linkIn(root['Systems']) ?? '/redfish/v1/Systems', signal);
-  const paths = (Array.isArray(members) ? members : []).flatMap((member) => linkIn(member) ?? []);
+  const paths = linksIn(members);
   const uuidOfSystem = ({ content: { UUID: own } }: RedfishSystem) =>
     typeof own === 'string' ? own.toLowerCase() : '';
   const systems: RedfishSystem[] = [];
@@ -48,3 +48,9 @@ export const linkIn = (value: unknown): string | undefined => {
   const link = (value as { '@odata.id'?: unknown } | undefined)?.['@odata.id'];
   return typeof link === 'string' ? link : undefined;
 };
+
+export const linksIn = (list: unknown): readonly string[] => [list].flat().flatMap((one) => linkIn(one) ?? []);
+
+/** The paths of the managers (BMCs) or chassis that a system links to. */
+export const relatedTo = ({ content }: RedfishSystem, relation: 'ManagedBy' | 'Chassis'): readonly string[] =>
+  linksIn((content['Links'] as RedfishObject | undefined)?.[relation]);

@@ -4,10 +4,13 @@ import type { SendRedfish } from './redfish-session.ts';
 
 export type RedfishObject = Readonly<Record<string, unknown>>;
 
+type Amend = (errorText: string, body: object) => object | undefined;
+
 /** The three Redfish requests that are needed (DMTF DSP0266). */
 export interface RedfishCalls {
   get(path: string, signal: AbortSignal): Promise<RedfishObject>;
-  post(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
+  /** After a refusal, `amend` gets the error response and the body, and may return another body to try. */
+  post(path: string, body: object, what: string, signal: AbortSignal, amend?: Amend): Promise<void>;
   /** Patches a resource, conditional on the ETag read just before. */
   patch(path: string, body: object, what: string, signal: AbortSignal): Promise<void>;
 }
@@ -28,9 +31,13 @@ export function redfishCalls(send: SendRedfish, by: string): RedfishCalls {
   };
   return {
     get: async (path, signal) => (await read(path, signal)).content,
-    async post(path, body, what, signal) {
-      const answer = await write('POST', path, body, {}, signal);
-      if (!isSuccess(answer)) throw failure(what, answer);
+    async post(path, first, what, signal, amend) {
+      for (let body: object | undefined = first; ; ) {
+        const answer = await write('POST', path, body, {}, signal);
+        if (isSuccess(answer)) return;
+        body = amend?.(answer.text, body);
+        if (body === undefined) throw failure(what, answer);
+      }
     },
     async patch(path, body, what, signal) {
       const { etag } = await read(path, signal);

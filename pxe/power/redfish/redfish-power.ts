@@ -2,9 +2,11 @@ import type { FetchPinned } from '../../../core/ports.ts';
 import type { MachinePower, PowerState } from '../machine-power.ts';
 import { powerUnsupported } from '../power-faults.ts';
 import { overrideBoot } from './boot-override.ts';
+import { describeSystem } from './describe-system.ts';
 import { findSystem, type RedfishSystem } from './find-system.ts';
 import { type RedfishCalls, redfishCalls } from './redfish-calls.ts';
 import { connectRedfish, type RedfishTarget } from './redfish-session.ts';
+import { type OnSystem, redfishMedia } from './virtual-media.ts';
 
 export interface RedfishOptions extends RedfishTarget {
   /** The machine's UUID, if known. */
@@ -18,10 +20,7 @@ export interface RedfishOptions extends RedfishTarget {
 export function redfishPower(options: RedfishOptions, fetchPinned: FetchPinned): MachinePower {
   const { by } = options;
   const connected = connectRedfish(options, fetchPinned);
-  const onSystem = <Result>(
-    signal: AbortSignal,
-    use: (system: RedfishSystem, calls: RedfishCalls) => Promise<Result>,
-  ) =>
+  const onSystem: OnSystem = (signal, use) =>
     connected(async (send) => {
       const calls = redfishCalls(send, by);
       return use(await findSystem(calls, options, signal), calls);
@@ -61,7 +60,10 @@ export function redfishPower(options: RedfishOptions, fetchPinned: FetchPinned):
             : { IndicatorLED: isOn ? 'Blinking' : 'Off' };
         return calls.patch(path, requested, 'set the identify LED', signal);
       }),
-    bootFromNetworkOnce: (signal) => onSystem(signal, (system, calls) => overrideBoot(calls, system, by, signal)),
+    bootFromNetworkOnce: (signal) =>
+      onSystem(signal, (system, calls) => overrideBoot(calls, system, { by, device: 'network' }, signal)),
+    media: redfishMedia(onSystem, by),
+    describe: (signal) => onSystem(signal, (system, calls) => describeSystem(system, calls, signal)),
   };
 }
 

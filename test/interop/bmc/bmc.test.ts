@@ -1,18 +1,24 @@
 import { X509Certificate } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
+import { nodeRandom } from '../../../bin/adapters/host/node-random.ts';
 import { runProgramFor } from '../../../bin/adapters/host/run-program.ts';
 import { fetchPinned } from '../../../bin/adapters/sockets/http/request-pinned.ts';
+import { serveHttp } from '../../../bin/adapters/sockets/http/serve-http.ts';
 import { Journal } from '../../../core/journal/journal.ts';
 import { runPlan } from '../../../core/plan/run-plan.ts';
 import type { Plan } from '../../../core/plan/step.ts';
 import type { RunProgram } from '../../../core/ports.ts';
 import { millis } from '../../../core/values/millis.ts';
 import { ipmiConsole, ipmiPower, type MachinePower, redfishPower } from '../../../pxe/index.ts';
+import { mediaServer } from '../../../rack/boots/media-server.ts';
+import { loadFromMemory, smallRack } from '../../../rack/file/memory-rack.fixture.ts';
 import { bootFromMenu } from '../../../rack/power/boot-from-menu.ts';
+import { attachMediaStep } from '../../../rack/power/media-steps.ts';
 import { powerOffStep } from '../../../rack/power/power-off.ts';
 import { powerOnStep } from '../../../rack/power/power-on.ts';
 import { maintenanceIdentity } from '../../../simulator/sim-pki.ts';
@@ -79,6 +85,47 @@ describe('a third-party BMC', () => {
     expect([await power.status(signal), await other.status(signal)]).toEqual(['on', 'off']);
     await run([powerOffStep({ ...common, name: 'cp-1', power })]);
     expect(await power.status(signal)).toBe('off');
+  });
+
+  it('sushy-tools: fetches the ISO from the media server, ejects it, and reports its firmware', async () => {
+    const [port = 0, mediaPort = 0] = await freePorts(2);
+    const directory = await folder();
+    await writeFile(join(directory, 'talos.iso'), 'an image');
+    const boot = `boot: { through: virtual-media, virtualMedia: { iso: { amd64: talos.iso }, port: ${mediaPort} } }`;
+    const { spec } = await loadFromMemory(`${smallRack.replace(/^boot: .*/m, boot)}    bmc: { address: 127.0.0.1 }\n`);
+    const machine = spec.machines[0]!;
+    const interfaces = () => [{ name: 'lo', ipv4: [{ address: '127.0.0.1', prefixLength: 8 }] }];
+    const ports = { network: { interfaces, serveHttp }, files: nodeFiles, clock: nodeClock, random: nodeRandom };
+    const place = { spec, directory, stateDirectory: directory, cache: undefined as never, emit: () => undefined };
+    const server = mediaServer({ ...place, ...ports });
+    opened.push(server);
+    const identity = await maintenanceIdentity(['127.0.0.1'], nodeClock);
+    const uuid = '4c4c4544-0051-3010-8052-b4c04f4e3732';
+    const certificate = new X509Certificate(identity.cert).fingerprint256;
+    const target = { address: '127.0.0.1', port, certificate, by: 'sushy-tools', login: bmcLogin, uuid };
+    const power = redfishPower(target, fetchPinned);
+    await answering(await startSushy(await folder(), { port, identity, uuids: [uuid] }), power);
+
+    const drive = power.media!;
+    const rack = { media: server, ports } as never;
+    await run([attachMediaStep(rack, { entry: machine, power, drive }, [])]);
+    const [url, fileName] = [await server.serve(machine), await server.fileNameOf(machine)];
+    expect([server.wasRequested(machine), await drive.isInserted(fileName, signal)]).toEqual([true, true]);
+    expect(await mediaServer({ ...place, ...ports }).fileNameOf(machine)).toBe(fileName);
+    expect(await (await fetch(url, { headers: { range: 'bytes=3-' } })).text()).toBe('image');
+    expect((await fetch(new URL('/talos.iso', url))).status).toBe(404);
+    await drive.eject(fileName, signal);
+    expect(await drive.isInserted(fileName, signal)).toBe(false);
+    expect(await power.describe?.(signal)).toMatchObject({ firmwareVersion: '1.00', problems: [] });
+  });
+
+  it('OpenIPMI: reports its firmware version', async () => {
+    const [port = 0, serialPort = 0] = await freePorts(2);
+    const power = ipmiPower({ address: '127.0.0.1', port, login: bmcLogin, by: 'ipmi_sim' }, runIpmitool);
+    await answering(await startIpmiSim(await folder(), { port, serialPort, machine: '' }), power);
+    const report = await power.describe?.(signal);
+    expect(report).toMatchObject({ firmwareVersion: '9.08', problems: [] });
+    expect(report).not.toHaveProperty('biosVersion');
   });
 
   // ipmi_sim connects to the machine's serial port only every 10 s.
