@@ -43,7 +43,7 @@ export default defineConfig({
       suite('packages', ['test/packages/**/*.test.ts']),
       suite('firmware', ['test/firmware/**/*.test.ts']),
       suite('kernel', ['test/kernel/**/*.test.ts']),
-      suite('peers', ['test/peers/**/*.test.ts'], 60_000, 1_800_000),
+      suite('peers', ['test/peers/**/*.test.ts']),
       suite('talos', ['test/talos/**/*.test.ts'], 6 * hangLimit),
     ],
   },

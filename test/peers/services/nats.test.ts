@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { mergeValues } from '../../../cluster/delivery/merge-values.ts';
 import { dig } from '../../../cluster/index.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { freePorts } from '../free-ports.ts';
 import { startProcess } from '../kube-apiserver/start-control-plane.ts';
 import { buildHelm } from './build-helm.ts';
@@ -14,7 +15,7 @@ import { fullRack, renderReleases, serviceInstance } from './render-releases.ts'
 const opened = new AsyncDisposableStack();
 beforeAll(async () => {
   await buildHelm();
-}, 20 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
 /** Sends a request in the NATS protocol, and returns the JSON reply. */
@@ -29,9 +30,7 @@ async function request(port: number, subject: string, body = ''): Promise<unknow
   }
 }
 
-it('real NATS stores a message with our server settings, within the size of the volume', {
-  timeout: 120_000,
-}, async () => {
+it('real NATS stores a message with our server settings, within the size of the volume', async () => {
   const objects = await renderReleases(serviceInstance('nats', { size: '2Gi', replicas: '1' }), fullRack);
   const config = dig(
     objects.find(({ kind }) => kind === 'HelmRelease'),
@@ -51,7 +50,7 @@ it('real NATS stores a message with our server settings, within the size of the 
 
   const create = (name: string, bytes: number) =>
     request(port, `$JS.API.STREAM.CREATE.${name}`, JSON.stringify({ name, max_bytes: bytes }));
-  expect(await vi.waitFor(() => create('large', 2 ** 31 + 1), { timeout: 60_000 })).toHaveProperty(
+  expect(await vi.waitFor(() => create('large', 2 ** 31 + 1), { timeout: hangLimit })).toHaveProperty(
     'error.err_code',
     10_047,
   );

@@ -10,6 +10,7 @@ import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { digList, digText } from '../../../cluster/index.ts';
+import { hangLimit } from '../../runner/hang-limit.ts';
 import { freePorts } from '../free-ports.ts';
 import { installFromConda } from '../install-from-conda.ts';
 import { startProcess } from '../kube-apiserver/start-control-plane.ts';
@@ -17,7 +18,7 @@ import { buildHelm } from './build-helm.ts';
 import { fullRack, renderReleases, serviceInstance } from './render-releases.ts';
 
 const opened = new AsyncDisposableStack();
-const soon = { timeout: 60_000, interval: 100 };
+const soon = { timeout: hangLimit, interval: 100 };
 let folder: string;
 let nginx: string;
 
@@ -31,7 +32,7 @@ beforeAll(async () => {
     const files = ['-keyout', `${name}.key`, '-out', `${name}.crt`, '-subj', '/CN=origin.test'];
     await promisify(execFile)('openssl', ['req', '-x509', ...key, ...files], { cwd: folder });
   }
-}, 20 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
 async function listen(server: Server): Promise<number> {
@@ -94,7 +95,7 @@ async function startCache(values: Readonly<Record<string, string>>, replicas: nu
 const expectStatus = (url: string, status: number) =>
   vi.waitFor(async () => expect((await fetch(url)).status).toBe(status), soon);
 
-describe('real nginx with the config of an HTTP cache', { timeout: 180_000 }, () => {
+describe('real nginx with the config of an HTTP cache', () => {
   const requested: string[] = [];
   const site: RequestListener = (request, response) => {
     const { url = '', headers } = request;
@@ -108,7 +109,7 @@ describe('real nginx with the config of an HTTP cache', { timeout: 180_000 }, ()
   beforeAll(async () => {
     cache = await startCache({ origin: `http://origin.test:${await listen(createServer(site))}` }, 2);
     for (const url of cache.urls) await expectStatus(url, 200);
-  }, 180_000);
+  });
 
   it('stores each response once, spread over the replicas, whichever replica is asked', async () => {
     const paths = Array.from({ length: 40 }, (_, at) => `/static/${at}`);
@@ -158,7 +159,7 @@ describe('real nginx with the config of an HTTP cache', { timeout: 180_000 }, ()
   });
 });
 
-describe('real HAProxy with the config of a balancer', { timeout: 180_000 }, () => {
+describe('real HAProxy with the config of a balancer', () => {
   it('passes connections to every target', async () => {
     const named = (name: string) =>
       listen(createServer((_request, response) => response.writeHead(200, { connection: 'close' }).end(name)));

@@ -106,10 +106,10 @@ beforeAll(async () => {
   expect((await run.result).failed).toEqual([]);
   for (const name of ['nats-a', 'disk-a', 'bucket-old', 'bucket-new'])
     await eventually(() => client.get(...helmRelease, name, namespace), 'status.history.0.status', 'deployed');
-}, 45 * 60_000);
+});
 afterAll(() => opened.disposeAsync());
 
-describe('running services, with the real Helm controller', { timeout: 600_000 }, () => {
+describe('running services, with the real Helm controller', () => {
   it('NATS grows its claim and its store, and keeps its claim template', async () => {
     await edit('nats-a', { size: '20Gi' });
     await eventually(() => claim(claims.nats), 'spec.resources.requests.storage', '20Gi');

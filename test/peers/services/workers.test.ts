@@ -16,7 +16,7 @@ beforeAll(async () => {
   await buildHelm();
   kubelet = join(await installFromConda('kubernetes-node', '1.34.3'), 'bin/kubelet');
   folder = await mkdtemp(join(tmpdir(), 'rackwright-workers-'));
-}, 20 * 60_000);
+});
 afterAll(() => rm(folder, { recursive: true }));
 
 async function objectOf(kind: string, version: string) {
@@ -24,7 +24,7 @@ async function objectOf(kind: string, version: string) {
   return objects.find((one) => one.kind === kind);
 }
 
-describe('a real kubelet 1.34', { timeout: 120_000 }, () => {
+describe('a real kubelet 1.34', () => {
   /** What Kamaji sets, and those defaults of Kubernetes 1.35 in its ConfigMap that 1.34 does not have. */
   const published = {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
