@@ -14,6 +14,7 @@ import { addDiscoverCommand } from './commands/boot/discover-command.ts';
 import { addDoctorCommand } from './commands/boot/doctor-command.ts';
 import { addNetbootCommand } from './commands/boot/netboot-command.ts';
 import { addServeCommand } from './commands/boot/serve-command.ts';
+import { addBundleCommand } from './commands/bundle/bundle-command.ts';
 import { addCompletionCommand } from './commands/completion-command.ts';
 import { addDemoCommand } from './commands/demo-command.ts';
 import { renderExamples } from './commands/examples.ts';
@@ -65,6 +66,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     render: addRenderCommand,
     schema: addSchemaCommand,
     assets: addAssetsCommand,
+    bundle: addBundleCommand,
     plan: addPlanCommand,
     apply: addApplyCommand,
     up: addUpCommand,

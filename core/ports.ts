@@ -106,8 +106,11 @@ export interface ReadableFile {
   /** Changes whenever the content changes; absent if there is no backing file. */
   readonly revision?: string;
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
-  /** Chunks of the half-open byte range [start, end). */
-  stream(startBytes: number, endBytes: number): AsyncIterable<Uint8Array>;
+  /**
+   * Chunks of the half-open byte range [start, end). With `reused`, a chunk may be a view of that buffer, and is valid
+   * only until the next one is requested.
+   */
+  stream(startBytes: number, endBytes: number, reused?: Uint8Array): AsyncIterable<Uint8Array>;
   close(): Promise<void>;
 }
 
@@ -183,7 +186,7 @@ export type ProbeUdp = (to: Endpoint, sizeBytes: number, signal: AbortSignal) =>
 
 /** A request whose body or response is too large for memory. */
 export interface HttpDownloadCall {
-  readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
+  readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
@@ -191,6 +194,8 @@ export interface HttpDownloadCall {
   readonly bytes?: Uint8Array<ArrayBuffer>;
   /** The caller retries by itself. Otherwise an idempotent request is retried with backoff. */
   readonly isSingleAttempt?: true;
+  /** For a machine of the rack: one attempt, with no proxy and no redirects. */
+  readonly isDirect?: true;
 }
 
 export interface HttpDownload {

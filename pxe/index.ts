@@ -1,10 +1,10 @@
 /** Network boot: DHCP, ProxyDHCP, TFTP and HTTP servers, boot assets and BMC power control. */
 
-export { assetsOf, emptySchematic, publicFactory } from './assets/asset.ts';
+export { assetsOf, assetUrl, emptySchematic, publicFactory } from './assets/asset.ts';
 export { exportBundle, importBundle } from './assets/asset-bundle.ts';
-export { AssetCache, type CachePorts } from './assets/asset-cache.ts';
-export { lockFileName, readLock } from './assets/asset-lock.ts';
-export { packTar, tarOf } from './assets/pack-tar.ts';
+export { AssetCache, type CachePorts, hashOf } from './assets/asset-cache.ts';
+export { extendLockFile, type LockFile, lockFileName, readLock, readLockFile } from './assets/asset-lock.ts';
+export { packTar, type TarMember, tarOf } from './assets/pack-tar.ts';
 export { type AssetConfig, type AssetState, listAssets, pullAssets, verifyAssets } from './assets/pull-assets.ts';
 export { registerSchematic } from './assets/register-schematic.ts';
 export { type CommandLines, type Ukis } from './decision/boot-file.ts';
@@ -21,6 +21,7 @@ export { parseNft } from './doctor/parse-nft.ts';
 export { probeDhcpServers, type ServerReply } from './doctor/probe-dhcp.ts';
 export { probeFactory } from './doctor/probe-factory.ts';
 export { ConfigUrls } from './http/config-urls.ts';
+export { parseRange } from './http/parse-range.ts';
 export { findLoaders } from './ipxe/find-loaders.ts';
 export { loaderNames } from './ipxe/loader-names.ts';
 export { ipmiPower } from './power/ipmi-power.ts';

@@ -1,5 +1,6 @@
 import type { MacAddress } from '../core/values/mac-address.ts';
 import type { BmcScenario } from './bmc/serve-bmc.ts';
+import type { PullScenario } from './images/pull-scenario.ts';
 
 /** Describes a simulated rack: its machines, their faults and the address of its boot server. */
 export interface RackScenario {
@@ -17,6 +18,7 @@ export interface RackScenario {
    * source without a CNI.
    */
   readonly fluxInstallsCni: boolean;
+  readonly pulls?: PullScenario;
 }
 
 /** The BMC address: 127.77.2.11 for the machine that leases 127.77.1.11. */

@@ -176,6 +176,7 @@ export class SimMachine {
       disks: this.disks,
       prefixLength: scenario.lan.prefixLength,
       fluxInstallsCni: scenario.fluxInstallsCni,
+      pulls: scenario.pulls,
       clock: time.clock,
       time,
       random,

@@ -35,7 +35,9 @@ export { type EndpointsFor, TalosPool } from './client/talos-pool.ts';
 export { type BuiltInComponents } from './config/documents/built-in-components.ts';
 export { canReportConnectivity } from './config/documents/connectivity-probe.ts';
 export { kernelModules, kernelModulesIn } from './config/documents/kernel-modules.ts';
+export { kubernetesImages } from './config/documents/kubernetes-images.ts';
 export { findMachineMismatches } from './config/find-machine-mismatches.ts';
+export { imagesInConfig } from './config/images-in-config.ts';
 export { installerExtensions, installerImage, installerSchematic } from './config/installer-image.ts';
 export type { MachineConfigRequest } from './config/machine-config-request.ts';
 export { checkMaintenanceConfig, renderMaintenanceConfig } from './config/maintenance-config.ts';
@@ -43,6 +45,7 @@ export { checkPatches, type PatchReport, type RefusedPatch } from './config/patc
 export { patchLayersOf } from './config/patches/config-patches.ts';
 export { fixKnownConfigIssues } from './config/patches/fix-known-issues.ts';
 export { placeholder } from './config/placeholder.ts';
+export { parseReleaseImages, type ReleaseImages, releaseImagesOf, releaseSourceUrls } from './config/release-images.ts';
 export { renderConfigForReview } from './config/render-for-review.ts';
 export { renderMachineConfig } from './config/render-machine-config.ts';
 export { type ConfigChange, diffConfigs } from './diff/diff-configs.ts';
@@ -79,6 +82,7 @@ export {
   encryptSecrets,
   encryptStream,
 } from './keys/secrets/encrypt-secrets.ts';
+export { registryKeyOf, registryPublicKeyOf } from './keys/secrets/registry-key.ts';
 export { parseSecretsFile, renderSecretsFile } from './keys/secrets/secrets-file.ts';
 export type { TalosSecrets } from './keys/secrets/talos-secrets.ts';
 export type { TalosKeys } from './keys/talos-keys.ts';

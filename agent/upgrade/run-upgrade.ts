@@ -10,6 +10,7 @@ import { type KubernetesOptions, upgradeKubernetes } from './kubernetes/upgrade-
 import { upgradeTalos } from './talos/upgrade-talos.ts';
 import type { UpgradeOptions } from './upgrade-options.ts';
 import { orderParts, type UpgradePart } from './upgrade-parts.ts';
+import { withRackRegistry } from './with-rack-registry.ts';
 
 const jobs: Readonly<Record<UpgradePart, (options: UpgradeOptions & KubernetesOptions) => RackJob>> = {
   os: upgradeTalos,
@@ -34,7 +35,8 @@ export const runUpgrade = (given: Options, ports: RackPorts): Promise<ExitCode> 
 
 /** Runs the parts in sequence. Each has its own plan and confirmation prompt. */
 const runPartsInSequence = (options: Options, { clock }: RackPorts): RackJob => ({
-  acceptsTalosconfig: true,
+  // The catalog of an air-gapped rack's registry is signed with a key that is derived from the secrets.
+  ...(options.rackFile.spec.airGap === undefined && { acceptsTalosconfig: true }),
   async steps(rack) {
     const { only, pace, rackFile, parts } = options;
     for (const name of [...only, ...(pace.canary === undefined ? [] : [pace.canary])])
@@ -49,8 +51,9 @@ const runPartsInSequence = (options: Options, { clock }: RackPorts): RackJob => 
     if (options.parts.includes('os') && options.only.length === 0)
       rack.watch.leaveToSteps(options.rackFile.spec.machines.map(({ address }) => address));
     const order = await orderParts(options.parts, rack);
-    for (const [at, part] of order.entries()) {
-      const outcome = await jobs[part]({ ...options, before: order.slice(0, at) }).work(rack);
+    const phases = order.map((part, at) => () => jobs[part]({ ...options, before: order.slice(0, at) }).work(rack));
+    for (const phase of await withRackRegistry(phases, rack, options)) {
+      const outcome = await phase();
       if (outcome.kind !== 'done' && outcome.kind !== 'shown') return outcome;
       outcomes.push(outcome);
     }

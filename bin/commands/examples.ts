@@ -3,6 +3,14 @@
  */
 export const examples: Readonly<Record<string, readonly string[]>> = {
   up: ['up --dry-run', 'up lab.yaml --wait 60', 'up --yes --confirm cp-1 -o json'],
+  'bundle list': ['bundle list', 'bundle list lab.yaml -o name'],
+  'bundle create': ['bundle create rack.bundle', 'bundle create next.bundle lab.yaml --since rack.bundle'],
+  'bundle verify': ['bundle verify rack.bundle --key bundle.pub'],
+  'bundle push': ['bundle push rack.bundle oci://registry.lab'],
+  'bundle serve': ['bundle serve rack.bundle --listen 10.0.0.2:5050'],
+  'bundle host': [`bundle host --data registry --port 5050 --signer ${'0'.repeat(64)}`],
+  'bundle load': ['bundle load next.bundle'],
+  'bundle prune': ['bundle prune --dry-run', 'bundle prune --talos v1.13.8'],
   demo: ['demo', 'demo upgrade', 'demo recover', 'demo --keep'],
   status: ['status', 'status lab.yaml -o json', 'status -w'],
   diff: ['diff', 'diff lab.yaml -o json'],

@@ -48,8 +48,10 @@ export interface Component {
   readonly node?: NodeRequirements;
   /** Every known image that it runs, including those of its `config`. */
   readonly images: readonly string[];
-  /** Releases that its operator downloads itself, as `NAME:VERSION` in a mirror. */
-  readonly providers?: (facts: PlatformFacts) => readonly string[];
+  /** Releases that its operator downloads itself, as `NAME:VERSION` in a mirror, with the URLs of their files by name. */
+  readonly providers?: (
+    facts: PlatformFacts,
+  ) => readonly { readonly reference: string; readonly files: Readonly<Record<string, string>> }[];
   /**
    * Removing it would destroy data, VMs or the network, so Flux leaves it running when it is removed from the platform.
    */

@@ -18,6 +18,10 @@ export interface Artifact {
   readonly digest?: string;
   /** The cluster fetches it by digest, so it needs no pin. */
   readonly isFetchedByDigest?: true;
+  /** For a chart in git: its folder. */
+  readonly folder?: string;
+  /** For a provider: the URLs of its files, by the name that its operator expects. */
+  readonly files?: Readonly<Record<string, string>>;
   readonly component: string;
 }
 
@@ -28,9 +32,10 @@ export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): 
   const containers = flux.flatMap((one) => digList(one, 'spec', 'template', 'spec', 'containers'));
   const providersOf = ({ id: component, providers }: Component) =>
     (providers?.(facts) ?? []).map(
-      (reference): Artifact => ({
+      ({ reference, files }): Artifact => ({
         kind: 'provider',
         reference,
+        files,
         from: facts.mirror === undefined ? reference : `${facts.mirror.charts}/${reference}`,
         component,
       }),
@@ -51,7 +56,8 @@ function sourcesOf(one: Pick<Component, 'id' | 'chart' | 'manifest'>, { mirror }
   const found: Artifact[] = [];
   if (chart !== undefined) {
     const [reference, from] = [chartReference(chart), chartReference(chart, mirror)];
-    found.push({ kind: 'chart', reference, from, ...digestOf(chart, from === reference), component });
+    const inGit = chart.folder === undefined ? {} : { folder: chart.folder };
+    found.push({ kind: 'chart', reference, from, ...digestOf(chart, from === reference), ...inGit, component });
   }
   if (manifest !== undefined) {
     const reference = manifest.url;

@@ -1,4 +1,5 @@
 import { checkOverlaps, checkPorts, checkSubnet, checkUniqueness } from './checks/check-addresses.ts';
+import { checkAirGap } from './checks/check-air-gap.ts';
 import { checkBoot } from './checks/check-boot.ts';
 import { checkBootMethod } from './checks/check-boot-method.ts';
 import { checkEncryption, checkImages } from './checks/check-images.ts';
@@ -25,6 +26,7 @@ const checks = [
   checkDualStack,
   checkOverlaps,
   checkPorts,
+  checkAirGap,
   checkBoot,
   checkBootMethod,
   checkUniqueness,

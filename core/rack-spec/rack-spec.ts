@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { airGapSettings } from './keys/air-gap.ts';
 import { backupSettings } from './keys/backups.ts';
 import { bootSettings, type MachineBoot } from './keys/boot.ts';
 import { type ConfigPatchSpec, layeredPatches } from './keys/config-patch.ts';
@@ -104,6 +105,9 @@ export const rackShape = z.strictObject({
     .describe('Kubernetes networks and scheduling.'),
   registries: registries.optional().describe('Image registry mirrors, logins and CAs.'),
   egress: egress.optional().describe('Proxy and extra CAs for Talos and Flux.'),
+  airGap: airGapSettings
+    .optional()
+    .describe('For a site with no uplink: images, charts and time come from a bundle and from the control planes.'),
   patches: layeredPatches.optional().describe('Machine config patches, for all machines or by role.'),
   variablesFile: z
     .string()

@@ -15,6 +15,8 @@ export interface RegistryTarget {
   /** `oci://HOST/REPOSITORY` */
   readonly url: string;
   readonly insecure: boolean;
+  /** The API root of a mirror to use instead of the host in `url`, such as `https://mirror.lab/v2`. */
+  readonly api?: string;
   readonly login?: { readonly user: string; readonly password: string } | undefined;
 }
 
@@ -27,53 +29,57 @@ export type RegistryRequest = (
   expected: readonly number[],
 ) => Promise<{ readonly status: number; readonly location: string; readonly bytes: Buffer }>;
 
+/** Connects to one repository of a registry, for responses that fit into memory. */
+export function connectRegistry(target: RegistryTarget, openHttp: OpenHttp, signal: AbortSignal): RegistryRequest {
+  const { base, open } = openRepository(target, openHttp);
+  return async (call, expected) => {
+    const { status, headers, body } = await open(call, signal);
+    const [to, bytes] = [new URL(call.url, base), await buffer(body)];
+    if (expected.includes(status)) return { status, bytes, location: new URL(headers['location'] ?? '', to).href };
+    const [, detail = ''] = /"message": ?"([^"]{0,200})/.exec(bytes.toString()) ?? [];
+    const why = `${call.method} ${to.pathname} returned ${status} ${detail}`.trim();
+    throw registryRefused({ url: target.url, why });
+  };
+}
+
 /**
- * Connects to one repository of a registry. The credentials are sent only to the registry and to the token server that
- * it names.
+ * Returns a streaming client for one repository, which takes URLs relative to `base`. The credentials are sent only to
+ * the registry and to the token server that it names.
  */
-export function connectRegistry(
-  { url, insecure, login }: RegistryTarget,
+export function openRepository(
+  { url, insecure, login, api }: RegistryTarget,
   openHttp: OpenHttp,
-  signal: AbortSignal,
-): RegistryRequest {
+): { readonly base: URL; readonly open: OpenHttp } {
   const [host, ...repository] = url.replace(/^oci:\/\/|\/$/g, '').split('/');
   const server = host === 'docker.io' ? 'registry-1.docker.io' : host;
-  const base = new URL(`${insecure ? 'http' : 'https'}://${server ?? ''}/v2/${repository.join('/')}/`);
+  const base = new URL(`${api ?? `${insecure ? 'http' : 'https'}://${server ?? ''}/v2`}/${repository.join('/')}/`);
   const basic = basicAuthHeader(login);
   let access = {};
 
-  const send = async (call: HttpDownloadCall, to: URL, more: object) => {
+  const send = async (call: HttpDownloadCall, to: URL, more: object, signal: AbortSignal) => {
     if (to.protocol !== 'https:' && !insecure)
       throw registryRefused({ url, why: `it refers to ${to.origin}, which does not use TLS` });
-    const { body, ...answer } = await openHttp(
-      { ...call, url: to.href, headers: { ...call.headers, ...more } },
-      signal,
-    );
-    return { ...answer, bytes: await buffer(body) };
+    return openHttp({ ...call, url: to.href, headers: { ...call.headers, ...more } }, signal);
   };
-  const authorize = async (challenge: string | undefined) => {
+  const authorize = async (challenge: string | undefined, signal: AbortSignal) => {
     const tokenUrl = parseChallenge(challenge);
     if (tokenUrl === undefined) return basic;
-    const { status, bytes } = await send({ method: 'GET', url: tokenUrl.href }, tokenUrl, basic);
-    const token = parseToken(bytes.toString());
+    const { status, body } = await send({ method: 'GET', url: tokenUrl.href }, tokenUrl, basic, signal);
+    const token = parseToken((await buffer(body)).toString());
     if (token === undefined)
       throw registryRefused({ url, why: `${tokenUrl.host} returned no token (status ${status})` });
     return { authorization: `Bearer ${token}` };
   };
-
-  return async (call, expected) => {
+  const open: OpenHttp = async (call, signal) => {
     const to = new URL(call.url, base);
     const isOwn = to.origin === base.origin;
-    let answer = await send(call, to, isOwn ? access : {});
-    if (answer.status === 401 && isOwn) {
-      access = await authorize(answer.headers['www-authenticate']);
-      answer = await send(call, to, access);
-    }
-    const { status, headers, bytes } = answer;
-    if (expected.includes(status)) return { status, bytes, location: new URL(headers['location'] ?? '', to).href };
-    const [, detail = ''] = /"message": ?"([^"]{0,200})/.exec(bytes.toString()) ?? [];
-    throw registryRefused({ url, why: `${call.method} ${to.pathname} returned ${status} ${detail}`.trim() });
+    const answer = await send(call, to, isOwn ? access : {}, signal);
+    if (answer.status !== 401 || !isOwn) return answer;
+    await buffer(answer.body);
+    access = await authorize(answer.headers['www-authenticate'], signal);
+    return send(call, to, access, signal);
   };
+  return { base, open };
 }
 
 /** The HTTP Basic authorization header for a login. */

@@ -18,7 +18,7 @@ const target = {
 function pushTo({ challenge = 'Basic', location = '/upload', holds = '', options = {} }) {
   const calls: HttpDownloadCall[] = [];
   const open: OpenHttp = async (call) => {
-    const statuses = { GET: holds === '' ? 404 : 200, HEAD: 405, POST: 202, PUT: 201, DELETE: 405 };
+    const statuses = { GET: holds === '' ? 404 : 200, HEAD: 405, POST: 202, PUT: 201, PATCH: 405, DELETE: 405 };
     const status = calls.push(call) === 1 ? 401 : statuses[call.method];
     return { status, headers: { 'www-authenticate': challenge, location }, body: Readable.from([Buffer.from(holds)]) };
   };

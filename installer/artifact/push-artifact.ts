@@ -32,11 +32,31 @@ export async function pushArtifact(
   openHttp: OpenHttp,
   signal: AbortSignal,
 ): Promise<'pushed' | 'unchanged'> {
-  const { manifest, config, layer, paths } = artifact;
+  const { manifest, config, layer } = artifact;
+  if ((await ensurePushable(artifact, options, openHttp, signal)) === 'unchanged') return 'unchanged';
   const request = connectRegistry(options, openHttp, signal);
   const url = `manifests/${options.tag}`;
-  const readTag = () => request({ method: 'GET', url, headers: { accept: anyManifest } }, [200, 404]);
-  const before = await readTag();
+  for (const blob of [config, layer]) await pushBlob(blob, request);
+  await request({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
+  if (digestOf((await readTag(options, request)).bytes) === manifest.digest) return 'pushed';
+  throw registryRefused({
+    url: options.url,
+    why: `the push was accepted, but the tag ${options.tag} does not point to it`,
+  });
+}
+
+const readTag = ({ tag }: PushOptions, request: RegistryRequest): ReturnType<RegistryRequest> =>
+  request({ method: 'GET', url: `manifests/${tag}`, headers: { accept: anyManifest } }, [200, 404]);
+
+/** Compares the artifact with what its tag holds now. Faults: as for `pushArtifact`. */
+export async function ensurePushable(
+  { manifest, paths }: OciArtifact,
+  options: PushOptions,
+  openHttp: OpenHttp,
+  signal: AbortSignal,
+): Promise<'changed' | 'unchanged'> {
+  const request = connectRegistry(options, openHttp, signal);
+  const before = await readTag(options, request);
   if (digestOf(before.bytes) === manifest.digest) return 'unchanged';
   if (before.status === 200) {
     const published = await pathsIn(before.bytes, request);
@@ -44,13 +64,7 @@ export async function pushArtifact(
     const lost = published.filter((path) => !paths.includes(path));
     if (lost.length > 0 && !options.prune) throw pushRemovesFiles({ at: `${options.url}:${options.tag}`, lost });
   }
-  for (const blob of [config, layer]) await pushBlob(blob, request);
-  await request({ method: 'PUT', url, headers: { 'content-type': manifest.mediaType }, bytes: manifest.bytes }, [201]);
-  if (digestOf((await readTag()).bytes) === manifest.digest) return 'pushed';
-  throw registryRefused({
-    url: options.url,
-    why: `the push was accepted, but the tag ${options.tag} does not point to it`,
-  });
+  return 'changed';
 }
 
 const layersIn = (paths: readonly string[]): readonly string[] =>

@@ -20,6 +20,7 @@ import {
   renderTalosconfig,
   type TalosClient,
 } from '../../talos/index.ts';
+import { loadBundle } from '../bundle/rack-registry/load-bundle.ts';
 import { installGates } from '../gates/install-gates.ts';
 import { localClockGate } from '../gates/local-clock-gate.ts';
 import { checksOf, nothingPlanned, type PlannedFacts } from '../gates/planned-facts.ts';
@@ -149,6 +150,7 @@ export function installDeps(
       onWritten: written('Kubernetes API credentials'),
     },
     kube,
+    ...(spec.airGap && { loadRegistries: (more) => loadBundle(open, more) }),
     ownClock: localClockGate(spec, open.ports, planned),
   };
 }

@@ -1,12 +1,13 @@
 import type { KubeObject } from '../../cluster/index.ts';
 import type { Gate } from '../../core/plan/gate.ts';
-import type { Plan } from '../../core/plan/step.ts';
+import type { Plan, Step } from '../../core/plan/step.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type UseKube } from '../../rack/access/cluster-access.ts';
 import type { EtcdCluster } from '../../rack/access/etcd-cluster.ts';
 import type { RecordConfig } from '../../rack/memory/config-recorder.ts';
 import { installStepId } from '../../rack/memory/machine-history.ts';
 import { resourceKinds, type TalosClient } from '../../talos/index.ts';
+import type { LoadOptions } from '../bundle/rack-registry/load-bundle.ts';
 import { type HandOffOptions, handOffPlan } from '../hand-off/hand-off-plan.ts';
 import { type BootstrapEtcd, bootstrapEtcd, joinEtcd } from '../steps/bootstrap-etcd.ts';
 import { checkEtcd } from '../steps/check-etcd.ts';
@@ -36,6 +37,8 @@ export interface InstallDeps {
   readonly kube: UseKube;
   /** Guards the steps that depend on this computer's clock. */
   readonly ownClock: Gate;
+  /** For an air-gapped rack: the step that fills the registries on the control planes. */
+  readonly loadRegistries?: (options: LoadOptions) => Step;
 }
 
 /** The install plan, from machines in maintenance mode to a cluster managed by Flux. */
@@ -62,6 +65,8 @@ export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manif
       first === undefined ? [] : await deps.talos(first, (client) => client.cosiList(manifests, { signal }));
     return listed.flatMap((manifest) => manifests.spec.parse(manifest.spec)) as readonly KubeObject[];
   };
+  const loading = deps.loadRegistries?.({ after: ['nodes'], use: 'install' });
+  const beforeFlux = [spec.cluster.cni === 'none' ? 'nodes' : 'system-pods', ...(loading ? [loading.id] : [])];
   return [
     { ...generateSecrets(secrets), gates },
     { ...writeAccessFile({ ...talosconfig, after: ['secrets'] }), gates },
@@ -88,6 +93,7 @@ export function installPlan(deps: InstallDeps, flux: Pick<HandOffOptions, 'manif
     checkEtcd({ queryEtcd: (signal) => etcdCluster(controlPlanes, signal), after: ['join-etcd'] }),
     checkNodes({ kube, spec, after: ['kubernetes-api', 'etcd-health', ...health.map((step) => step.id)] }),
     ...(spec.cluster.cni === 'none' ? [] : [checkSystemPods({ kube, bootstrapObjects, after: ['nodes'] })]),
-    ...handOffPlan({ spec, kube, ...flux, after: [spec.cluster.cni === 'none' ? 'nodes' : 'system-pods'] }),
+    ...(loading ? [loading] : []),
+    ...handOffPlan({ spec, kube, ...flux, after: beforeFlux }),
   ];
 }

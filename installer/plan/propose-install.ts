@@ -15,6 +15,7 @@ import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 import type { RunOutcome } from '../../rack/run/run-outcome.ts';
 import { type DisksToWrite, disksToWrite, viewPlan } from '../../rack/run/view-plan.ts';
+import { ensureContent } from '../bundle/rack-registry/ensure-content.ts';
 import type { PlannedFacts } from '../gates/planned-facts.ts';
 import { withKnownIssueChanges } from '../plan-file/known-issue-changes.ts';
 import { installedConfig } from '../plan-file/plan-changes.ts';
@@ -58,6 +59,8 @@ export async function proposeInstall(
   const { emit, pause } = options;
   const { spec } = options.rackFile;
   await ensureNoRotation(open.secrets);
+  // A joining machine needs only its own images, and must not wait for an unrelated chart.
+  await ensureContent(open, concerns === undefined ? 'all' : { releases: [spec.talos.version] });
   const found = await discoverRack(open, discoveryTimeout, concerns);
   if ('early' in found) return found;
   const { rack } = found;

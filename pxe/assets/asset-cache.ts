@@ -18,6 +18,11 @@ export class AssetCache {
     this.#ports = ports;
   }
 
+  /** Holds the iPXE binaries that came in a bundle. */
+  get loaderDirectory(): string {
+    return `${this.directory}/ipxe`;
+  }
+
   pathOf(sha256: string): string {
     return `${this.directory}/sha256/${sha256}`;
   }

@@ -2,7 +2,7 @@ import type { Files } from '../../core/ports.ts';
 import { type Asset, type AssetSelection, assetsOf, assetUrl } from './asset.ts';
 import { AssetCache, hashOf } from './asset-cache.ts';
 import { assetChanged, assetMissing, assetUnusable, signatureInvalid } from './asset-faults.ts';
-import { type AssetLock, type LockedAsset, readLock, renderLock } from './asset-lock.ts';
+import { type AssetLock, extendLockFile, type LockedAsset, readLock } from './asset-lock.ts';
 import { findSignatureProblem } from './authenticode.ts';
 import { checkUki } from './check-uki.ts';
 import { type DownloadPorts, download } from './download.ts';
@@ -114,8 +114,7 @@ export async function pin(
   lockPath: string,
   files: Pick<Files, 'readText' | 'writeAtomically'>,
 ): Promise<void> {
-  const lock = await readLock(files, lockPath);
-  await files.writeAtomically(lockPath, renderLock({ ...lock, ...more }), 0o644);
+  await extendLockFile({ assets: more }, lockPath, files);
 }
 
 async function checkAsset(

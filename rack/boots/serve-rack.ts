@@ -67,7 +67,17 @@ export interface RackService {
  * `installer/interface-*`, `platform/*`, `pxe/*`.
  */
 export async function serveRack(options: RackService): Promise<{ close(): Promise<void> }> {
-  const { spec, directory, watch, journal, cache, discoverFor, allowInterfaces = [], mayAnswer = () => true, ...ports } = options;
+  const {
+    spec,
+    directory,
+    watch,
+    journal,
+    cache,
+    discoverFor,
+    allowInterfaces = [],
+    mayAnswer = () => true,
+    ...ports
+  } = options;
   const { network, files, clock } = ports;
   const address = addressIn(spec.network, network);
   const assets = spec.boot.assets === undefined ? undefined : rackAssets({ spec, directory, cache });
@@ -75,7 +85,7 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
   const commandLines = assets === undefined ? {} : await pinnedCommandLines(assets, files);
   const loaders = await findLoaders(
     files,
-    spec.boot.ipxe === undefined ? undefined : resolve(directory, spec.boot.ipxe),
+    spec.boot.ipxe === undefined ? cache.loaderDirectory : resolve(directory, spec.boot.ipxe),
   );
   const { choose, note } = chooseBoots({ spec, watch, journal, clock, emit: ports.emit, discoverFor });
   const emit: Emit = (event) => {
@@ -108,7 +118,8 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
         return isNamed({ macs: [mac, ...(known?.macs ?? [])], uuid: uuid ?? known?.uuid });
       },
       isNear: allowedReplyDestinations(spec, network.interfaces()),
-      intentOf: ({ mac, uuid }) => (mayAnswer() ? choose.intent(mac, uuid) : { kind: 'hold', reason: 'no step is network-booting a machine' }),
+      intentOf: ({ mac, uuid }) =>
+        mayAnswer() ? choose.intent(mac, uuid) : { kind: 'hold', reason: 'no step is network-booting a machine' },
     });
     return {
       close: async () => {

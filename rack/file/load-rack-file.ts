@@ -14,6 +14,7 @@ import { withPlatformPatches } from './platform/platform-patches.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
 import { invalidRackFileFault } from './rack-file-faults.ts';
 import type { SourceFiles } from './read-source-text.ts';
+import { withAirGap } from './with-air-gap.ts';
 
 export interface RackFileSource {
   /** The file name as the operator gave it. */
@@ -63,7 +64,7 @@ export async function loadRackFile(
     ...new Set([...patched.missing, ...access.missing]),
     ...(findings?.warnings ?? []),
   ];
-  return { ...parsed, spec: withPlatformPatches(spec), warnings };
+  return withAirGap({ ...parsed, spec: withPlatformPatches(spec), warnings });
 }
 
 const gatewayWarnings = (spec: RackSpec): string[] =>

@@ -14,6 +14,8 @@ import { respell } from './respell.ts';
 export interface RackFile {
   readonly file: string;
   readonly spec: RackSpec;
+  /** For an air-gapped rack: the sources as they are written. Those in `spec` point at the rack's own registry. */
+  readonly upstream?: Pick<RackSpec, 'platform' | 'flux'>;
   readonly place: (path: readonly PropertyKey[]) => SourceLocation;
   /** What is valid but may not be intended, for display. */
   readonly warnings?: readonly string[];

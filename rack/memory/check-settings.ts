@@ -27,6 +27,7 @@ export function settingsOf(spec: RackSpec): Memory {
     kubernetes,
     network: addresses,
     cluster,
+    airGap: { address: spec.airGap?.address, port: spec.airGap?.port },
   };
   const lines = Object.entries(shared).flatMap(([section, values]) =>
     Object.entries(values).map(([key, value]) => [`${section}.${key}`, textOf(value)] as const),

@@ -1,5 +1,6 @@
 import type { Emit } from '../../core/event.ts';
 import { Journal, type JournalWriter } from '../../core/journal/journal.ts';
+import type { BundleServer } from '../../core/oci-content.ts';
 import type { GateOverrides } from '../../core/plan/override-gates.ts';
 import type { PlanView } from '../../core/plan/plan-view.ts';
 import { type PlanResult, runPlan } from '../../core/plan/run-plan.ts';
@@ -82,6 +83,8 @@ export interface RackOptions {
   readonly talosconfig?: TalosconfigChoice | undefined;
   /** Download cache, shared by all racks. */
   readonly cacheDirectory: string;
+  /** Serves the bundles of this run to an air-gapped rack. */
+  readonly bundle?: BundleServer;
   /** See `PowerOptions`. */
   readonly powerLogin?: PowerLogin;
   /** S3 credentials for the backup bucket that were passed to this process. */

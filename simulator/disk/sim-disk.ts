@@ -14,6 +14,8 @@ export interface TalosInstall {
   etcd: { readonly clusterId: bigint; readonly memberId: bigint; readonly isDamaged?: true } | undefined;
   /** The etcd snapshot uploaded for a recovery bootstrap. */
   snapshot: Uint8Array | undefined;
+  /** The images on EPHEMERAL, if the rack pulls them for real. */
+  pulled?: Set<string> | undefined;
 }
 
 /** META key that holds the fallback entry, from an upgrade until the new version is running and ready. */
@@ -115,6 +117,7 @@ export class SimDisk {
     if (label === 'STATE') this.install.config = undefined;
     if (label === 'META') this.install.meta = new Map();
     if (label === 'EPHEMERAL') {
+      this.install.pulled = undefined;
       this.install.etcd = undefined;
       this.install.snapshot = undefined;
     }

@@ -1,4 +1,5 @@
 import type { Millis } from '../../core/values/millis.ts';
+import { pullImages, releaseImage } from '../images/pull-image.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
@@ -23,6 +24,7 @@ export async function runEtcd(node: TalosNode, signal: AbortSignal): Promise<voi
     if (!(await waitUntilInSync(node.host, signal))) return;
   }
   node.setService('etcd', 'Preparing', 'Running pre state', false);
+  if (node.host.pulls && !(await pullImages(node, [releaseImage(node, 'etcd')], signal))) return;
   while (install.etcd === undefined) {
     // Joining locates the cluster through the same endpoints as every other etcd call.
     const cluster = locateEtcd(node) === undefined ? undefined : fabric.etcd.joinable(ca);

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../cluster/kube/kube-object.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import type { NodeConfig } from '../config/node-config.ts';
+import { pullImages } from '../images/pull-image.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { pace } from '../time/pace.ts';
 import { sleepUnlessAborted } from '../time/sleep-unless-aborted.ts';
@@ -19,6 +20,7 @@ export async function runControlPlane(node: TalosNode, config: NodeConfig, signa
   const images = () => (node.config ?? config).staticPods;
   const all = (isReady: boolean) => Object.fromEntries(Object.keys(images()).map((name) => [name, isReady]));
   node.change({ staticPods: all(false) });
+  if (node.host.pulls && !(await pullImages(node, Object.values(images()), signal))) return;
   if (!(await stillOn(pace.startControlPlane))) return;
   const cluster = fabric.etcd.byId(node.systemDisk?.install?.etcd?.clusterId ?? 0n);
   if (cluster === undefined) return;

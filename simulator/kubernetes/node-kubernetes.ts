@@ -1,6 +1,7 @@
 import { dig } from '../../cluster/kube/kube-object.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import type { NodeConfig } from '../config/node-config.ts';
+import { kubeletImage, pullImages } from '../images/pull-image.ts';
 import type { TalosNode } from '../node/talos-node.ts';
 import { waitUntilInSync } from '../time/machine-time.ts';
 import { pace } from '../time/pace.ts';
@@ -18,6 +19,7 @@ export async function runKubelet(node: TalosNode, config: NodeConfig, signal: Ab
     if (!(await waitUntilInSync(node.host, signal))) return;
   }
   node.setService('kubelet', 'Preparing', 'Running pre state', false);
+  if (node.host.pulls && !(await pullImages(node, [kubeletImage(config)], signal))) return;
   let plane = fabric.planeFor(config);
   while (plane === undefined) {
     if (!(await stillOn(pace.lookAgain))) return;

@@ -5,6 +5,7 @@ import { listenConfigured } from '../api/talos-listener.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import { fallbackKey } from '../disk/sim-disk.ts';
 import { runEtcd } from '../etcd/etcd-service.ts';
+import { runContainers } from '../images/run-containers.ts';
 import { runControlPlane } from '../kubernetes/node-control-plane.ts';
 import { isReadyInKubernetes, runKubelet } from '../kubernetes/node-kubernetes.ts';
 import { networkOf } from '../network/node-network.ts';
@@ -35,6 +36,7 @@ export async function runConfigured(node: TalosNode, config: NodeConfig, power: 
   const services = [
     runApi(node, config, signal),
     runKubelet(node, config, signal),
+    runContainers(node, config, signal),
     updateMachineStatus(node, config, boot, signal),
   ];
   if (isControlPlane) services.push(runEtcd(node, signal), runControlPlane(node, config, signal));

@@ -6,6 +6,7 @@ import { listenConfigured, listenTalos } from '../api/talos-listener.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import { assembleArrays } from '../disk/assemble-arrays.ts';
 import { matchDisk } from '../disk/match-disk.ts';
+import { pullImage } from '../images/pull-image.ts';
 import { networkOf } from '../network/node-network.ts';
 import { fingerprintOf, maintenanceIdentity } from '../sim-pki.ts';
 import { pace } from '../time/pace.ts';
@@ -86,7 +87,7 @@ async function install(node: TalosNode, config: NodeConfig, signal: AbortSignal)
     node.say(`pulling image ${image}: starting...`);
     if (!(await sleepUnlessAborted(random.around(pace.pullInstaller), clock, signal))) return 'off';
     const version = versionOf(image);
-    if (version === undefined || host.strikes('install-fails'))
+    if (version === undefined || host.strikes('install-fails') || !(await pullImage(node, image)))
       return await fail(`failed to pull image "${image}": not found`);
     host.disks.push(...assembleArrays(config.arrays, host.disks));
     const target = matchDisk(config.install.disk, host.disks);

@@ -2,6 +2,7 @@ import type { Clock } from '../../core/ports.ts';
 import type { ClusterFabric } from '../cluster-fabric.ts';
 import type { NodeConfig } from '../config/node-config.ts';
 import type { SimDisk } from '../disk/sim-disk.ts';
+import type { PullScenario } from '../images/pull-scenario.ts';
 import type { MachineScenario } from '../scenario.ts';
 import type { SeededRandom } from '../seeded-random.ts';
 import type { MachineCounters } from '../statistics.ts';
@@ -20,6 +21,7 @@ export interface TalosHost {
   readonly counters: MachineCounters;
   /** See `RackScenario`. */
   readonly fluxInstallsCni: boolean;
+  readonly pulls?: PullScenario | undefined;
   /** Retries DHCP until it has an address; `undefined` if the signal aborts first. */
   lease(signal: AbortSignal): Promise<string | undefined>;
   /** Writes a line to the serial console. */

@@ -7,6 +7,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^talos\//, /^test\/(attack\/|peers\/([^/]*(config|oracle|talos|validation|document|schematic)[^/]*)$)/],
   [/^(ui|bin\/tui)\//, /^test\/terminal\//],
   [/^bin\/(commands|completion)\//, /^test\/(interop\/completion|terminal\/first-rack)/],
+  [/^(installer\/bundle|bin\/actions\/bundle|simulator\/images)\//, /^test\/.*(bundle\.|air-gap)/],
   [/^installer\//, /^test\/(sim\/install|peers\/(install-path|flux-hand-off)|interop\/install)/],
   [/^cluster\/(kube|flux)\//, /^test\/peers\/(kube-apiserver|flux|kwok)/],
   [/^cluster\/(catalog|charts|cozystack|delivery|services|tenants)\//, /^test\/.*(platform|services)/],

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { RunningProgram } from '../firmware/running-program.ts';
 import { diskOf, powerOn } from './power-on.ts';
@@ -13,6 +13,7 @@ export class AcceptanceRack {
   readonly #settings: Settings;
   readonly #network: RackNetwork;
   readonly #running = new Map<Machine, RunningProgram>();
+  #sidecar: RunningProgram | undefined;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -23,7 +24,7 @@ export class AcceptanceRack {
     const { directory, registry, sidecar } = this.#settings;
     await mkdir(directory, { recursive: true });
     await this.#network.open([controlPlane, worker], registry);
-    if (sidecar !== undefined) this.#network.start('sidecar', ['sh', '-c', `exec ${sidecar}`]);
+    if (sidecar !== undefined) this.#startSidecar(sidecar);
   }
 
   close(): Promise<void> {
@@ -44,6 +45,23 @@ export class AcceptanceRack {
     this.#running.delete(machine);
   }
 
+  disconnect(): Promise<void> {
+    return this.#network.disconnect();
+  }
+
+  /** Powers the machines off, and deletes their disks and the state of the cluster. */
+  async erase(): Promise<void> {
+    const { directory, sidecar } = this.#settings;
+    for (const machine of [controlPlane, worker]) {
+      await this.powerOff(machine);
+      await rm(diskOf(directory, machine), { force: true });
+    }
+    for (const name of ['.local', `${rackName}.kubeconfig`, `${rackName}.talosconfig`])
+      await rm(join(directory, name), { recursive: true, force: true });
+    await this.#sidecar?.stop();
+    if (sidecar !== undefined) this.#startSidecar(sidecar);
+  }
+
   writeRackFile(changes: RackChanges = {}): Promise<void> {
     return writeFile(join(this.#settings.directory, 'rack.yaml'), renderRackFile(this.#settings, changes));
   }
@@ -60,6 +78,10 @@ export class AcceptanceRack {
   /** Returns the output, and throws when the call fails. */
   kubectl(...args: readonly string[]): Promise<string> {
     return this.#output(['kubectl', '--request-timeout=60s', ...args]);
+  }
+
+  #startSidecar(command: string): void {
+    this.#sidecar = this.#network.start('sidecar', ['sh', '-c', `exec ${command}`]);
   }
 
   async #output(command: readonly string[]): Promise<string> {

@@ -1,14 +1,16 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
+import { runCommand } from '../firmware/run-command.ts';
 import { AcceptanceRack } from './acceptance-rack.ts';
 import { readSettings } from './settings.ts';
-import { controlPlane, type Machine, rackName, worker } from './topology.ts';
+import { controlPlane, gateway, type Machine, rackName, registryPort, worker } from './topology.ts';
 
 const settings = readSettings(process.env);
 const { fromVersion, toVersion, hasKvm } = settings;
 const rack = new AcceptanceRack(settings);
 
 const unattended = ['--yes', '--outage', 'the test rack has one control plane'];
+const smallMachine = hasKvm ? [] : ['--override', 'cpu=the emulated machine has one core'];
 const sysctls = { 'fs.inotify.max_user_watches': '123456' };
 
 /** Each stage starts from the cluster that the one before it left. */
@@ -22,6 +24,8 @@ const stages: readonly (readonly [name: string, title: string, run: () => Promis
   ['restore', 'brings back the backed-up objects after etcd lost its data', restore],
   ['add', 'installs a worker that joins the cluster', add],
   ['reset', 'refuses the only control plane, and wipes the worker', reset],
+  ['bundle', 'installs a new cluster from a bundle, which then pulls from its own registry', bundle],
+  ['bundle-upgrade', 'upgrades it from a differential bundle', bundleUpgrade],
 ];
 
 const selected = settings.stages ?? stages.map(([name]) => name);
@@ -30,6 +34,7 @@ if (unknown.length > 0) throw new Error(`Unknown stage ${unknown.join(', ')}; se
 
 beforeAll(async () => {
   await rack.open();
+  if (selected[0] === 'bundle') return;
   if (selected.includes('up')) {
     if (rack.hasDisk(controlPlane)) throw new Error(`Stage up needs an empty directory, not ${settings.directory}.`);
     return;
@@ -57,7 +62,7 @@ describe(`Talos ${fromVersion} in QEMU ${hasKvm ? 'with' : 'without'} KVM`, () =
 async function up(): Promise<void> {
   await rack.writeRackFile();
   await rack.powerOn(controlPlane);
-  await expectExit(0, 'up', '--yes', ...(hasKvm ? [] : ['--override', 'cpu=the emulated machine has one core']));
+  await expectExit(0, 'up', '--yes', ...smallMachine);
   await expectRunning(controlPlane, fromVersion);
   expect(await rack.talosctl(controlPlane, 'etcd', 'members')).toContain(controlPlane.name);
   expect(await configMaps()).toContain('from-flux');
@@ -129,6 +134,33 @@ async function reset(): Promise<void> {
   const volumes = await rack.talosctl(worker, 'get', 'discoveredvolumes', '--insecure');
   expect(volumes).toContain('nvme0n1');
   expect(volumes).not.toMatch(/EFI|META|STATE|EPHEMERAL/);
+}
+
+async function bundle(): Promise<void> {
+  await rack.erase();
+  // Rackwright's image is built from the bundled program.
+  await runCommand(process.execPath, ['packaging/build-npm-files.ts']);
+  const mirror = `--mirror=http://${gateway}:${registryPort}`;
+  await rack.writeRackFile({ isAirGapped: true });
+  await expectExit(0, 'bundle', 'create', 'first.bundle', mirror);
+  await expectExit(0, 'bundle', 'create', 'next.bundle', mirror, '--since=first.bundle', `--talos=${toVersion}`);
+  await rack.disconnect();
+  await rack.powerOn(controlPlane);
+  await expectExit(0, 'up', '--yes', '--bundle', 'first.bundle', ...smallMachine);
+  await expectRunning(controlPlane, fromVersion);
+  expect(await configMaps()).toContain('from-flux');
+  expect(await rack.talosctl(controlPlane, 'dmesg')).toMatch(new RegExp(`adjusting time .* via ${gateway},`));
+  await expectExit(0, 'diff');
+  // The machine has not pulled this image into this namespace, and no command serves the bundle any more.
+  await rack.talosctl(controlPlane, 'image', 'pull', '--namespace=system', 'rackwright.invalid/rackwright:registry-v1');
+}
+
+async function bundleUpgrade(): Promise<void> {
+  await rack.writeRackFile({ isAirGapped: true, talosVersion: toVersion });
+  await expectExit(3, 'upgrade', '--only', 'os', ...unattended);
+  await expectExit(0, 'upgrade', '--only', 'os', '--bundle', 'next.bundle', ...unattended);
+  await expectRunning(controlPlane, toVersion);
+  await expectExit(0, 'upgrade', '--only', 'os', '--dry-run');
 }
 
 async function expectExit(expected: number, ...args: readonly string[]): Promise<void> {

@@ -6,11 +6,13 @@ import { bridge, controlPlane, gateway, type Machine, rackName, registryPort, su
 export interface RackChanges {
   readonly talosVersion?: string;
   readonly machines?: readonly Machine[];
+  /** The site has no registry, DNS or time server. */
+  readonly isAirGapped?: true;
   readonly sysctls?: Readonly<Record<string, string>>;
 }
 
 export function renderRackFile(settings: Settings, changes: RackChanges): string {
-  const { talosVersion = settings.fromVersion, machines = [controlPlane], sysctls } = changes;
+  const { talosVersion = settings.fromVersion, machines = [controlPlane], sysctls, isAirGapped } = changes;
   const registry = `${gateway}:${registryPort}`;
   return stringify({
     apiVersion: 'rackwright.dev/v1alpha1',
@@ -22,14 +24,15 @@ export function renderRackFile(settings: Settings, changes: RackChanges): string
       interface: bridge,
       subnet,
       gateway,
-      nameservers: [gateway],
-      timeServers: [gateway],
+      ...(!isAirGapped && { nameservers: [gateway], timeServers: [gateway] }),
       vip,
       trustedBecause: 'only the virtual machines of this test are on the bridge',
     },
     boot: { uki: { amd64: settings.uki }, dhcp: 'full', pool: '10.99.0.100-10.99.0.110' },
     cluster: { cni: 'flannel' },
-    registries: { mirrors: { '*': { endpoints: [`http://${registry}`], fallback: false } } },
+    ...(isAirGapped
+      ? { airGap: { address: gateway } }
+      : { registries: { mirrors: { '*': { endpoints: [`http://${registry}`], fallback: false } } } }),
     machines: machines.map(({ name, role, mac, address, diskSerial }) => ({
       name,
       role,

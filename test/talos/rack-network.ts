@@ -25,6 +25,7 @@ export class RackNetwork {
   readonly #programs: RunningProgram[] = [];
   readonly #closing = new AbortController();
   #relay: Server | undefined;
+  #gateway: RunningProgram | undefined;
 
   /** Programs run in `directory` and write their logs there. */
   constructor(directory: string) {
@@ -51,7 +52,12 @@ export class RackNetwork {
     await rm(socket, { force: true });
     this.#relay = createRelay({ host: registry.hostname, port: Number(registry.port || 80) }).listen(socket);
     await once(this.#relay, 'listening');
-    this.start('gateway', [process.execPath, join(import.meta.dirname, 'gateway-program.ts'), socket]);
+    this.#gateway = this.start('gateway', [process.execPath, join(import.meta.dirname, 'gateway-program.ts'), socket]);
+  }
+
+  /** Stops the registry's relay and the time server. */
+  async disconnect(): Promise<void> {
+    await this.#gateway?.stop();
   }
 
   /** Starts a program that ends with the network at the latest. Its output is appended to `NAME.log`. */

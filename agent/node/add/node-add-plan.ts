@@ -79,9 +79,13 @@ export function nodeAddPlan(deps: InstallDeps, added: readonly MachineSpec[]): P
     }),
   );
   const ends = [before, ...healthy.map(({ id }) => id)];
+  const isJoining = (name: string) => joining.some((entry) => entry.name === name);
+  const refill =
+    joining.length === 0 ? undefined : deps.loadRegistries?.({ after: ends, use: 'repair', concerns: isJoining });
   return [
     ...steps,
     ...healthy,
+    ...(refill ? [refill] : []),
     // The talosconfig lists every control plane, so that it still works when one is down.
     { ...writeAccessFile({ ...talosconfig, after: [before] }), gates: [deps.ownClock] },
     checkApi({ kube, after: [before] }),

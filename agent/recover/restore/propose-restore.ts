@@ -1,5 +1,6 @@
 import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { ensureContent } from '../../../installer/bundle/rack-registry/ensure-content.ts';
 import { restoreStepId } from '../../../rack/memory/etcd-restore.ts';
 import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
@@ -30,6 +31,7 @@ export async function proposeRestore(
 ): Promise<Proposal<'flags' | 'prompt'>> {
   const { memory, options, ports } = rack;
   const { rackFile, readOnly, emit } = options;
+  await ensureContent(rack, 'all', { bundleOnly: true });
   const { backup, identities } = await findRestoreSource(rack, living);
   const fenced = await fencesOf(rack, dead);
   const workers = await findRunningWorkers(rack);

@@ -2,6 +2,7 @@ import { defineFault, Fault } from '../../../core/fault.ts';
 import { type Gate, pass, stop, wait } from '../../../core/plan/gate.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { minutes } from '../../../core/values/millis.ts';
+import { loadBundle } from '../../../installer/bundle/rack-registry/load-bundle.ts';
 import { findEtcdData, readEtcdState } from '../../../rack/access/etcd-state.ts';
 import { machineFinder } from '../../../rack/machines/matching/find-machine.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
@@ -43,6 +44,10 @@ export function restoreDeps(
   const { talos, etcdCluster, kube } = cluster;
   return {
     ...{ living, etcdCluster, kube },
+    ...(options.rackFile.spec.airGap && {
+      loadRegistries: (after) =>
+        loadBundle(rack, { after, use: 'repair', concerns: (machine) => living.some(({ name }) => name === machine) }),
+    }),
     dead: dead.map(({ entry, fence }) => {
       const { silence, removed } = removeDeadDeps(rack, entry, { isKubeReachable: false });
       return { silence: { ...silence, name: entry.name }, fence, removed };

@@ -1,5 +1,5 @@
 import type { Gate } from '../../../core/plan/gate.ts';
-import type { Plan } from '../../../core/plan/step.ts';
+import type { Plan, Step } from '../../../core/plan/step.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { checkApi } from '../../../installer/steps/check-kubernetes.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
@@ -30,6 +30,8 @@ export interface RestoreDeps {
   readonly workerRestarts: Plan;
   /** Evaluated before LINSTOR and Flux resume with the restored state. */
   readonly compared: readonly Gate[];
+  /** For an air-gapped rack: fills the wiped registries again. */
+  readonly loadRegistries?: (after: readonly string[]) => Step;
 }
 
 /**
@@ -47,6 +49,7 @@ export function restorePlan({
   kube,
   workerRestarts,
   compared,
+  loadRegistries,
 }: RestoreDeps): Plan {
   const [first, ...others] = living;
   const confirmSteps = dead.map(({ silence }) => confirmUnreachable(silence));
@@ -74,7 +77,9 @@ export function restorePlan({
     after: at === 0 ? [held.id, api.id] : workerRestarts.slice(at - 1, at).map(({ id }) => id),
   }));
   const lastRestart = restarted.slice(-1).map(({ id }) => id);
-  const released = { ...resumeControllers(kube, [held.id, api.id, ...lastRestart]), gates: compared };
+  const loaded = loadRegistries === undefined ? [] : [loadRegistries([api.id])];
+  const beforeResume = [held.id, api.id, ...lastRestart, ...loaded.map(({ id }) => id)];
+  const released = { ...resumeControllers(kube, beforeResume), gates: compared };
   return [
     ...confirmSteps,
     ...off,
@@ -86,6 +91,7 @@ export function restorePlan({
     ...joined,
     api,
     ...restarted,
+    ...loaded,
     released,
   ];
 }

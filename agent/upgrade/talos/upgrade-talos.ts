@@ -1,4 +1,5 @@
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
+import { ensureUpgradeContent } from '../../../installer/bundle/rack-registry/ensure-content.ts';
 import { noCluster } from '../../../rack/access/cluster-access.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
 import { runProposal } from '../../../rack/run/operate.ts';
@@ -25,6 +26,8 @@ export const upgradeTalos = (options: UpgradeOptions): RackJob => ({
     if (options.isStaged) return runProposal(rack, await proposeStage(rack, seen));
     const { version } = options.rackFile.spec.talos;
     const [first = version, ...others] = upgradePathTo(version, seen, options.through);
+    const running = seen.map(({ observation }) => observation.version);
+    await ensureUpgradeContent(rack, running, [first, ...others]);
     if (others.length === 0) return runProposal(rack, await proposeUpgrade(rack, options, seen));
     return upgradeThrough(rack, options, [first, ...others]);
   },

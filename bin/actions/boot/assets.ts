@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { defineFault, type ExitCode } from '../../../core/fault.ts';
+import type { ExitCode } from '../../../core/fault.ts';
 import { allTalosOf } from '../../../core/rack-spec/talos-of.ts';
 import { plural } from '../../../core/values/plural.ts';
 import {
@@ -15,6 +15,7 @@ import {
   registerSchematic,
   verifyAssets,
 } from '../../../pxe/index.ts';
+import { certificateMissing } from '../../../rack/boots/fetch-boot-assets.ts';
 import { type RackAssets, rackAssets } from '../../../rack/index.ts';
 import { renderSchematic, type Schematic, schematicId } from '../../../talos/index.ts';
 import { renderDocument, renderTable } from '../../../ui/index.ts';
@@ -32,14 +33,6 @@ export interface AssetFlags {
   readonly dryRun?: boolean;
   readonly output?: 'table' | 'wide' | 'json' | 'yaml' | 'name';
 }
-
-const certificateMissing = defineFault<{ path: string }>('bin/certificate-missing', {
-  kind: 'operator',
-  exitCode: 4,
-  title: ({ path }) => `Certificate ${path} not found`,
-  state: () => 'Nothing was downloaded.',
-  remedy: () => 'Download it from FACTORY/secureboot/signing-cert.pem, verify it, and commit it next to the rack file.',
-});
 
 async function loadRackAssets(
   path: string,
@@ -168,6 +161,7 @@ export const exportImages = (path: string, bundle: string, flags: AssetFlags, wo
     for (const { asset } of await listAssets(site, world.files)) await site.cache.require(asset.key, lock[asset.key]);
     await exportBundle({ path: resolve(world.workingDirectory, bundle), lock, cache: site.cache }, world);
     printLines(world, [`Exported ${plural(Object.keys(lock).length, 'pinned image')} to ${bundle}`]);
+    world.err.write('This file has only boot images. rackwright bundle create also includes all images and charts.\n');
     return 0;
   });
 

@@ -15,7 +15,7 @@ export interface UpFlags extends RackFlags {
 }
 
 export const up = (path: string, flags: UpFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
+  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun, addsAirGap: true }, world, (options, prompt) =>
     runUp(
       {
         ...options,

@@ -31,6 +31,8 @@ export const platformImages = (path: string, { output, resolve }: ImagesFlags, w
     ];
     const nameOf = ({ reference }: Artifact) => reference;
     await printListing({ kind: 'PlatformArtifactList', items, nameOf, columns }, output, world);
+    if (output === 'table' || output === 'wide')
+      world.err.write('This omits the images of Talos and Kubernetes. rackwright bundle list has everything.\n');
     return 0;
   });
 

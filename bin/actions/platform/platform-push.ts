@@ -44,6 +44,13 @@ export const platformPush = (
     }
     const own = from === undefined ? undefined : await readUserManifests(resolve(world.workingDirectory, from), world);
     const artifact = await platformArtifact(spec, own);
+    if (spec.airGap !== undefined)
+      return (await import('./push-to-rack.ts')).pushToRack(
+        path,
+        artifact,
+        { ...source, prune, replaceNetwork },
+        world,
+      );
     const login = await registryLogin(source.url, world);
     const [options, { signal }] = [{ ...source, login, prune }, new AbortController()];
     await pushServiceCharts(spec, options, world.openHttp, signal);

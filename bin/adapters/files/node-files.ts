@@ -159,8 +159,7 @@ export function readableFile(
   revision: string,
   decrypt = (bytes: Uint8Array, _offsetBytes: number): Uint8Array => bytes,
 ): ReadableFile {
-  const read = async (offsetBytes: number, lengthBytes: number) => {
-    const bytes = new Uint8Array(lengthBytes);
+  const read = async (offsetBytes: number, lengthBytes: number, bytes: Uint8Array = new Uint8Array(lengthBytes)) => {
     let filled = 0;
     while (filled < lengthBytes) {
       const { bytesRead } = await handle.read(bytes, filled, lengthBytes - filled, offsetBytes + filled);
@@ -173,9 +172,9 @@ export function readableFile(
     sizeBytes,
     revision,
     read,
-    async *stream(startBytes, endBytes) {
+    async *stream(startBytes, endBytes, reused) {
       for (let at = startBytes; at < endBytes; ) {
-        const chunk = await read(at, Math.min(streamChunkBytes, endBytes - at));
+        const chunk = await read(at, Math.min(reused?.length ?? streamChunkBytes, endBytes - at), reused);
         if (chunk.length === 0) return;
         yield chunk;
         at += chunk.length;

@@ -6,7 +6,9 @@ import { defaultRackFile, fileAndRackFile } from '../../session/rack/rack-file-a
 
 /** `rackwright assets pull|list|verify|export|import`: manages boot images. */
 export const addAssetsCommand: AddCommand = (program, { world, end }) => {
-  const assets = program.command('assets').description('Download, pin, verify and bundle boot images');
+  const assets = program
+    .command('assets')
+    .description('Download, pin and verify boot images; see bundle for air-gapped sites');
   const verb = (name: string, description: string): Command => withImages(assets.command(name), description);
   const withImages = (command: Command, description: string) =>
     command

@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import type { ApplyFlags } from '../../actions/install/apply.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseMinutes } from '../../session/parse-options.ts';
+import { bundleOption } from '../../session/rack/bundle-option.ts';
 import { withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 
 /** `rackwright apply`: runs a plan file from `rackwright plan` if its inputs are unchanged. */
@@ -16,6 +17,7 @@ export const addApplyCommand: AddCommand = (program, cli) => {
       'accept data loss on this machine, or on all machines if the rack is named (repeatable)',
       collect,
     )
+    .addOption(bundleOption())
     .option('--retry <step>', 're-run a non-idempotent step whose outcome is unknown (repeatable)', collect)
     .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes)
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))

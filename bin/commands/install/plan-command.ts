@@ -3,6 +3,7 @@ import type { PlanFlags } from '../../actions/install/plan-install.ts';
 import type { PlanUpgradeFlags } from '../../actions/upgrade/plan-upgrade.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseMinutes } from '../../session/parse-options.ts';
+import { bundleOption } from '../../session/rack/bundle-option.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 import { upgradeOptions } from '../upgrade/upgrade-options.ts';
@@ -33,6 +34,7 @@ export const addPlanCommand: AddCommand = (program, cli) => {
       'override a failed preflight check, given as CHECK or CHECK@MACHINE (repeatable)',
       collect,
     )
+    .addOption(bundleOption())
     .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes)
     .addOption(formatOrFileOption(install))
     .option('--no-tui', 'print plain lines instead of the TUI')

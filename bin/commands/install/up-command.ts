@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import type { UpFlags } from '../../actions/install/up.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseCount, parseMinutes } from '../../session/parse-options.ts';
+import { bundleOption } from '../../session/rack/bundle-option.ts';
 import { defaultRackFile } from '../../session/rack/rack-file-argument.ts';
 import { withFingerprintOption, withSearchOptions, withServeOptions } from '../../session/rack/rack-flags.ts';
 
@@ -24,6 +25,7 @@ export const addUpCommand: AddCommand = (program, cli) => {
       'override a failed preflight check, given as CHECK or CHECK@MACHINE (repeatable)',
       collect,
     )
+    .addOption(bundleOption())
     .option('--parallel <count>', 'number of machines to install in parallel (default: 20)', parseCount)
     .option('--wait <minutes>', 'how long to wait for machines to come up (default: 30)', parseMinutes);
   withServeOptions(withSearchOptions(withFingerprintOption(command)))

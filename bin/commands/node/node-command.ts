@@ -6,6 +6,7 @@ import type { NodeAddFlags } from '../../actions/node/node-add.ts';
 import type { ReleaseFlags } from '../../actions/node/node-release.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { collect, parseCount, parseMinutes } from '../../session/parse-options.ts';
+import { bundleOption } from '../../session/rack/bundle-option.ts';
 import { defaultRackFile, machineAndRackFile } from '../../session/rack/rack-file-argument.ts';
 import {
   withFingerprintOption,
@@ -42,6 +43,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
     ),
   )
     .description('Install the machines of the rack file that are not yet in the cluster, and join them')
+    .addOption(bundleOption())
     .option('--parallel <count>', 'number of machines to install in parallel (default: 20)', parseCount)
     .option('--override <check=reason>', 'override a failed preflight check, with a reason (repeatable)', collect)
     .action(async (path: string, flags: NodeAddFlags) => {
@@ -56,6 +58,7 @@ export const addNodeCommand: AddCommand = (program, cli) => {
       'path to the rack file, with the mac or uuid and the disk of the new machine',
       defaultRackFile,
     )
+    .addOption(bundleOption())
     .option('--keep-storage', 'keep the node in LINSTOR because its data disks move to the new machine')
     .option('--override <check=reason>', 'override a failed preflight check, with a reason (repeatable)', collect)
     .action(async (first: string, second: string, flags: NodeAddFlags) => {

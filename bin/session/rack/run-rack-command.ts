@@ -11,13 +11,14 @@ import { renderCause } from '../printing/render-cause.ts';
 import { type EventLog, recordEvents } from '../record-events.ts';
 import { serveMetrics } from '../serve-metrics.ts';
 import type { World } from '../world.ts';
+import type { BundleFlags } from './bundle-option.ts';
 import { loadCluster } from './load-cluster.ts';
-import { type LoadedRack } from './load-rack.ts';
+import type { LoadedRack } from './load-rack.ts';
 import { lockAsAgent, lockRack } from './lock-rack.ts';
 import type { FingerprintFlags, SearchFlags, ServeFlags } from './rack-flags.ts';
 
 /** The flags shared by all commands that operate on a rack. */
-export interface RackFlags extends SearchFlags, ServeFlags, FingerprintFlags {
+export interface RackFlags extends SearchFlags, ServeFlags, FingerprintFlags, BundleFlags {
   readonly retry?: readonly string[];
   readonly confirm?: readonly string[];
   readonly output: 'text' | 'json';
@@ -46,6 +47,8 @@ export interface RackCommand {
   readonly readOnly: boolean;
   /** The command yields the rack lock to all other commands. */
   readonly isAgent?: true;
+  /** With `--bundle`, the command adds `airGap` to a rack file that lacks it. */
+  readonly addsAirGap?: true;
 }
 
 /** Prompts the operator to approve a plan that has been shown. */
@@ -56,7 +59,7 @@ export type ApprovalPrompt = (plan: PlanView, options: ConfirmOptions) => Promis
  * renderer, and maps Ctrl-C to graceful interrupts.
  */
 export async function runRackCommand(
-  { path: given, flags, command, readOnly, isAgent }: RackCommand,
+  { path: given, flags, command, readOnly, isAgent, addsAirGap }: RackCommand,
   world: World,
   run: (options: RackOptions, prompt: ApprovalPrompt) => Promise<ExitCode>,
 ): Promise<ExitCode> {
@@ -123,7 +126,11 @@ export async function runRackCommand(
       pause,
       stop,
     };
-    return await run(options, (plan, confirmation) => renderer.confirmPlan(plan, confirmation, pause));
+    const runWith = (all: RackOptions) =>
+      run(all, (plan, confirmation) => renderer.confirmPlan(plan, confirmation, pause));
+    if (flags.bundle === undefined) return await runWith(options);
+    const { serveBundles } = await import('./serve-bundles.ts');
+    return await serveBundles({ paths: flags.bundle, addsKey: addsAirGap === true }, options, world, runWith);
   } catch (thrown) {
     const fault = faultFrom(thrown);
     // If another run holds the lock, suggest watching it.

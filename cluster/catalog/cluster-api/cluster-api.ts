@@ -28,6 +28,19 @@ const providersOf = ({ has }: PlatformFacts, { core: version, kubevirt }: Versio
     ...(has('kubevirt') ? [{ kind: 'Infrastructure', name: 'kubevirt', version: kubevirt }] : []),
   ].map((one) => ({ ...one, artifact: `provider-${one.name}:${one.version}` }));
 
+/** The GitHub repositories of the providers that are not part of Cluster API itself. */
+const repositories: Readonly<Record<string, string>> = {
+  talos: 'siderolabs/cluster-api-bootstrap-provider-talos',
+  kamaji: 'clastix/cluster-api-control-plane-provider-kamaji',
+  kubevirt: 'kubernetes-sigs/cluster-api-provider-kubevirt',
+};
+
+function releaseFilesOf({ kind, name, version }: ReturnType<typeof providersOf>[number]): Record<string, string> {
+  const release = `https://github.com/${repositories[name] ?? 'kubernetes-sigs/cluster-api'}/releases/download/${version}`;
+  const type = kind.replace('ControlPlane', 'control-plane').toLowerCase();
+  return { 'components.yaml': `${release}/${type}-components.yaml`, 'metadata.yaml': `${release}/metadata.yaml` };
+}
+
 function providerObjects(facts: PlatformFacts, versions: Versions): KubeObject[] {
   const registry = facts.mirror?.charts.replace('oci://', facts.mirror.insecure ? 'http://' : '');
   const secret = facts.mirror?.secret;
@@ -46,7 +59,8 @@ function providerObjects(facts: PlatformFacts, versions: Versions): KubeObject[]
 
 const partsAt = (versions: Versions): Pick<Component, 'config' | 'providers' | 'images'> => ({
   config: (facts) => providerObjects(facts, versions),
-  providers: (facts) => providersOf(facts, versions).map(({ artifact }) => artifact),
+  providers: (facts) =>
+    providersOf(facts, versions).map((one) => ({ reference: one.artifact, files: releaseFilesOf(one) })),
   images: [
     `registry.k8s.io/capi-operator/cluster-api-operator:v${versions.operator}`,
     `registry.k8s.io/cluster-api/cluster-api-controller:${versions.core}`,

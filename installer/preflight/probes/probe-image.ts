@@ -63,7 +63,8 @@ export function firstHostOf(reference: string, registries: RackSpec['registries'
   return URL.parse(place)?.hostname ?? '';
 }
 
-function endpointsOf(host: string, registries: RackSpec['registries']): readonly string[] {
+/** The API roots that serve a registry's images, in the order in which they are tried. */
+export function endpointsOf(host: string, registries: RackSpec['registries']): readonly string[] {
   const mirror = registries?.mirrors[host] ?? registries?.mirrors['*'];
   const endpoints = (mirror?.endpoints ?? []).map((endpoint) => {
     const base = endpoint.replace(/\/$/, '');

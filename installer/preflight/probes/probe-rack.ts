@@ -1,6 +1,7 @@
 import pLimit from 'p-limit';
 import type { TalosObservation } from '../../../core/machines/machine.ts';
 import type { Rack } from '../../../core/machines/rack.ts';
+import { registriesOf } from '../../../core/rack-spec/air-gap.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { allTalosOf } from '../../../core/rack-spec/talos-of.ts';
 import { parseIpv4 } from '../../../core/values/ipv4.ts';
@@ -81,7 +82,7 @@ export async function probeMachine(name: string, { spec, rack, ports, signal }: 
 }
 
 async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<RackProbes> {
-  const { network, registries } = spec;
+  const [{ network }, registries] = [spec, registriesOf(spec)];
   const reference = installerImage(spec);
   const references = [...new Set([reference, ...allTalosOf(spec).slice(1).map(installerImage)])];
   const name = firstHostOf(reference, registries);

@@ -1,6 +1,7 @@
 import { status } from '@grpc/grpc-js';
 import { ContainerDriver, ContainerdNamespace } from '../../../talos/gen/common/common_pb.ts';
 import type { MachineService } from '../../../talos/gen/machine/machine_pb.ts';
+import { pullImage } from '../../images/pull-image.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { imagesIn, storeOf, versionOf, withDigest } from '../image-store.ts';
 import { Refusal, type TalosHandlers } from '../talos-call.ts';
@@ -15,9 +16,10 @@ export function legacyImageCalls(
     async *imageList({ namespace }) {
       yield* imagesIn(node, store(namespace));
     },
-    imagePull({ namespace, reference }) {
+    async imagePull({ namespace, reference }) {
       const into = store(namespace);
-      if (versionOf(reference) === undefined) throw new Refusal(status.NOT_FOUND, `${reference}: not found`);
+      if (versionOf(reference) === undefined || !(await pullImage(node, reference)))
+        throw new Refusal(status.NOT_FOUND, `${reference}: not found`);
       node.images.set(`${into} ${reference}`, withDigest(reference));
       return { messages: [{}] };
     },

@@ -4,6 +4,7 @@ import {
   type ImageService,
   ImageServicePullLayerProgress_Status as LayerStatus,
 } from '../../../talos/gen/machine/image_pb.ts';
+import { pullImage } from '../../images/pull-image.ts';
 import type { TalosNode } from '../../node/talos-node.ts';
 import { pace } from '../../time/pace.ts';
 import { imagesIn, storeOf, versionOf, withDigest } from '../image-store.ts';
@@ -19,7 +20,8 @@ export function imageHandlers(node: TalosNode): TalosHandlers<typeof ImageServic
 
     async *pull({ containerd, imageRef }, { signal }) {
       const store = storeOf(node, containerd);
-      if (versionOf(imageRef) === undefined) throw new Refusal(status.NOT_FOUND, `${imageRef}: not found`);
+      if (versionOf(imageRef) === undefined || !(await pullImage(node, imageRef)))
+        throw new Refusal(status.NOT_FOUND, `${imageRef}: not found`);
       const total = 104_857_600n;
       const progress = (layerStatus: LayerStatus, offset: bigint) => ({
         response: {

@@ -13,6 +13,7 @@ import { kubernetesImages } from './kubernetes-images.ts';
 import { networkSections } from './network-documents.ts';
 import { failureDomainLabels } from './node-labels.ts';
 import { mirrorSections } from './registry-mirrors.ts';
+import { registryPod } from './registry-pod.ts';
 import { mirrorNeedsLayout } from './system-array.ts';
 
 /** Builds the main (v1alpha1) document. It is the whole config in Talos 1.11, and only the cluster identity in 1.14. */
@@ -50,6 +51,7 @@ function machineSections(contract: TalosContract, request: MachineConfigRequest)
   const hasDocuments = isContractAtLeast(contract, 'v1.12');
   const isDedicated = machine.role === 'controlplane' && !spec.cluster.scheduleOnControlPlanes;
   const labels = { ...(isDedicated ? excludeFromLoadBalancers : {}), ...failureDomainLabels(machine) };
+  const pod = registryPod(request);
   return {
     kubelet: {
       image: kubernetesImages(spec.kubernetes.version).kubelet,
@@ -57,6 +59,7 @@ function machineSections(contract: TalosContract, request: MachineConfigRequest)
       disableManifestsDirectory: true,
       nodeIP: { validSubnets: kubeletSubnets(spec, machine) },
     },
+    ...(pod === undefined ? {} : { pods: [pod] }),
     ...(hasDocuments ? {} : { ...networkSections(request), ...mirrorSections(spec) }),
     ...proxySection(spec),
     install: {

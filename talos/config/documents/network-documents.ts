@@ -1,3 +1,4 @@
+import { timeServersOf } from '../../../core/rack-spec/air-gap.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { configDocument, type PlainDocument } from '../../document-builder/config-document.ts';
@@ -31,14 +32,15 @@ export function networkDocuments(contract: TalosContract, request: MachineConfig
 /** The same settings as `machine.network` and `machine.time`, for Talos 1.11, which has no documents for them. */
 export function networkSections(request: MachineConfigRequest) {
   const { spec, machine } = request;
-  const { nameservers, timeServers } = spec.network;
+  const { nameservers } = spec.network;
+  const { ntp, bootTimeout } = timeSync(spec);
   return {
     network: {
       hostname: hostnameOf(spec, machine),
       interfaces: legacyInterfaces(planLinks(request)),
       ...(nameservers.length === 0 ? {} : { nameservers }),
     },
-    time: timeServers.length === 0 ? { bootTimeout: timeSyncBootTimeout } : { servers: timeServers },
+    time: { ...ntp, ...(bootTimeout === undefined ? {} : { bootTimeout }) },
   };
 }
 
@@ -58,10 +60,14 @@ function resolver(contract: TalosContract, addresses: readonly string[]): PlainD
   ];
 }
 
-/** Without NTP servers Talos uses a public one, so a boot timeout is set to let an offline rack boot. */
-const timeSync = ({ network: { timeServers } }: RackSpec) => ({
-  enabled: true,
-  ...(timeServers.length === 0 ? { bootTimeout: timeSyncBootTimeout } : { ntp: { servers: timeServers } }),
-});
+/**
+ * Without NTP servers Talos uses a public one, so a boot timeout is set to let an offline rack boot. An air-gapped rack
+ * always has one: after a power cut, its time servers start only once the wait has ended.
+ */
+function timeSync(spec: RackSpec): { enabled: true; bootTimeout?: string; ntp?: { servers: string[] } } {
+  const servers = timeServersOf(spec);
+  if (servers.length === 0) return { enabled: true, bootTimeout: '2m0s' };
+  return { enabled: true, ...(spec.airGap && { bootTimeout: airGapBootTimeout }), ntp: { servers } };
+}
 
-const timeSyncBootTimeout = '2m0s';
+export const airGapBootTimeout = '30s';

@@ -1,10 +1,12 @@
 import { isMap, isSeq, Pair, YAMLMap } from 'yaml';
+import { timeServersOf } from '../../../core/rack-spec/air-gap.ts';
 import { type ConfigDocument, nodeAt, pairOf, textOf } from '../../document/config-document.ts';
 import { isContractAtLeast, type TalosContract } from '../../document/talos-contract.ts';
 import { buildDocument, buildNode } from '../../document-builder/build-document.ts';
 import type { ConfigPatch } from '../../patch/apply-patches.ts';
 import { parsePatch } from '../../patch/parse-patch.ts';
 import { kubernetesImages } from '../documents/kubernetes-images.ts';
+import { airGapBootTimeout } from '../documents/network-documents.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 
 interface Patched {
@@ -52,7 +54,8 @@ function timeSync(patched: Patched): void {
   const at = (key: string) => nodeAt(main, 'machine', 'time', key);
   const isUsed = hasItems(at('servers')) || isTrue(at('disabled')) || at('bootTimeout') !== undefined;
   if (!isUsed || !dropGenerated(patched, 'TimeSyncConfig')) return;
-  const { timeServers } = request.spec.network;
+  const timeServers = timeServersOf(request.spec);
+  if (request.spec.airGap !== undefined) setDefault(main, ['machine', 'time', 'bootTimeout'], airGapBootTimeout);
   if (timeServers.length > 0) setDefault(main, ['machine', 'time', 'servers'], timeServers);
 }
 

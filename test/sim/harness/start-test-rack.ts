@@ -97,7 +97,7 @@ export async function startTestRack(options: {
    * - 89: upgrade-kubernetes
    * - 95 to 100: upgrade-rollback
    * - 101 to 129: faults
-   * - 130 to 173: the others
+   * - 130 to 173: the others (150: air-gap)
    * - 174 to 185: kill-matrix
    * - 186: status
    * - 187: named-address

@@ -49,15 +49,16 @@ export function createHttpClient({ env, idleTimeout = minutes(2), backoff = seco
     errorCodes: ['ECONNRESET', 'EPIPE', 'EAI_AGAIN', 'UND_ERR_SOCKET', 'UND_ERR_BODY_TIMEOUT'],
   });
   const redirect = interceptors.redirect({ maxRedirections: 20 });
+  const direct = new Agent();
   const [single, retrying] = [routed.compose(redirect), routed.compose(retry, redirect)];
 
-  return async ({ method, url, headers = {}, body, bytes, isSingleAttempt }, signal) => {
+  return async ({ method, url, headers = {}, body, bytes, isSingleAttempt, isDirect }, signal) => {
     try {
       const response = await request(url, {
         method,
         headers: { 'user-agent': 'rackwright', ...headers },
         body: bytes ?? body ?? null,
-        dispatcher: isSingleAttempt ? single : retrying,
+        dispatcher: isDirect ? direct : isSingleAttempt ? single : retrying,
         headersTimeout,
         bodyTimeout: scaleTimeout(idleTimeout),
         signal,
