@@ -51,7 +51,12 @@ export function upgradeDeps(rack: OpenRack): UpgradeDeps {
     recordFailure: failureRecorder(rack),
     recordConfig: configRecorder(spec, {
       memory: rack.memory,
-      secrets: { read: () => secretsForRendering(spec, rack.secrets, rack.cluster.talos) },
+      secrets: {
+        read: () =>
+          rack.secrets.login() === undefined
+            ? rack.secrets.read()
+            : secretsForRendering(spec, rack.secrets, cluster.talos),
+      },
     }),
     warn: (reason) => options.emit({ type: 'plan.doubted', reason }),
     wasStarted: (name) => isUpgradeInProgress(journal, name),

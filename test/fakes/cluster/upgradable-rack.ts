@@ -162,7 +162,7 @@ export class UpgradableRack {
         cluster,
         options,
         readCache: new ReadCache(this.rack.clock),
-        secrets: { read: async () => undefined },
+        secrets: { read: async () => undefined, login: () => undefined },
         ports: { ...open.ports, files: new MemoryFiles() },
       } as unknown as OpenRack;
       return uncordonOnExit(jobOf(options as Options)).work(rack);
