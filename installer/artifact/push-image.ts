@@ -54,7 +54,7 @@ export async function pushImage(
   signal: AbortSignal,
 ): Promise<{ readonly digest: string; readonly result: 'pushed' | 'unchanged' }> {
   const { folder, url, version } = push;
-  const [root] = parseReferences((await files.readText(join(folder, 'index.json'))) ?? '').manifests;
+  const [root] = parseReferences((await files.readText(join(folder, 'index.json'))) ?? '')?.manifests ?? [];
   if (root === undefined) throw imageUnreadable({ folder, why: 'index.json is missing or lists no image' });
   const { digest } = root;
   const differs = () => imageDiffers({ at: `${url} ${version}`, digest });
@@ -65,7 +65,7 @@ export async function pushImage(
   const before = await readTag();
   if (digestOf(before.bytes) === digest) return { digest, result: 'unchanged' };
   if (before.status === 200) throw differs();
-  await pushManifest(root, version, (one) => readBlob(folder, one, files), request);
+  await pushManifest(root, version, { folder, files }, request);
   if (digestOf((await readTag()).bytes) === digest) return { digest, result: 'pushed' };
   throw registryRefused({ url, why: `the push was accepted, but ${version} does not point to it` });
 }
@@ -74,12 +74,16 @@ export async function pushImage(
 async function pushManifest(
   manifest: Descriptor,
   name: string,
-  read: (blob: Descriptor) => Promise<Uint8Array<ArrayBuffer>>,
+  layout: { readonly folder: string; readonly files: Reading },
   request: RegistryRequest,
 ): Promise<void> {
+  const { folder, files } = layout;
+  const read = (blob: Descriptor) => readBlob(folder, blob, files);
   const bytes = await read(manifest);
-  const { manifests, config, layers } = parseReferences(new TextDecoder().decode(bytes));
-  for (const one of manifests) await pushManifest(one, one.digest, read, request);
+  const parsed = parseReferences(new TextDecoder().decode(bytes));
+  if (parsed === undefined) throw imageUnreadable({ folder, why: `${manifest.digest} is not an OCI manifest` });
+  const { manifests, config, layers } = parsed;
+  for (const one of manifests) await pushManifest(one, one.digest, layout, request);
   for (const blob of config === undefined ? layers : [config, ...layers])
     await pushBlob({ digest: blob.digest, bytes: await read(blob) }, request);
   await request(
@@ -100,10 +104,10 @@ async function readBlob(folder: string, { digest }: Descriptor, files: Reading):
   }
 }
 
-function parseReferences(text: string): z.infer<typeof references> {
+function parseReferences(text: string): z.infer<typeof references> | undefined {
   try {
     return references.parse(JSON.parse(text));
   } catch {
-    return { manifests: [], layers: [] };
+    return undefined;
   }
 }

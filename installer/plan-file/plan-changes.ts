@@ -50,7 +50,10 @@ export async function installedConfig(open: OpenRack, rack: Rack, machine: Machi
 }
 
 /** Reads a machine's running config, or returns `undefined` if it is unavailable. */
-async function runningConfig({ secrets, options }: OpenRack, { address }: MachineSpec): Promise<string | undefined> {
+async function runningConfig(
+  { secrets, options }: OpenRack,
+  { name, address }: MachineSpec,
+): Promise<string | undefined> {
   const keys = await secrets.keys();
   if (keys === undefined) return undefined;
   const client = connectTalos({ address, keys });
@@ -61,6 +64,7 @@ async function runningConfig({ secrets, options }: OpenRack, { address }: Machin
   } catch (thrown) {
     const fault = faultFrom(thrown);
     if (fault.kind === 'bug') throw fault;
+    options.emit({ type: 'plan.doubted', reason: `The plan omits the config changes of ${name}: ${fault.message}` });
     return undefined;
   } finally {
     client.close();

@@ -9,7 +9,7 @@ import { silenceAlerts } from './silence-alerts.ts';
 const alerts = { alertmanager: 'http://alerts.example:9093/', matchers: { cluster: 'lab' } };
 
 /** A fake Alertmanager and the requests that it received. */
-async function silence(status = 200) {
+async function silence(status = 200, deleteStatus = status) {
   const clock = new VirtualClock();
   const calls: HttpDownloadCall[] = [];
   const events: Event[] = [];
@@ -20,7 +20,7 @@ async function silence(status = 200) {
       const body = (async function* () {
         yield new TextEncoder().encode('{"silenceID":"s-1"}');
       })();
-      return { status, headers: {}, body };
+      return { status: call.method === 'DELETE' ? deleteStatus : status, headers: {}, body };
     },
   });
   const bodies = () =>
@@ -49,4 +49,10 @@ it('warns and continues when Alertmanager is unreachable', async () => {
   const { told: events, end } = await silence(500);
   expect(events).toMatchObject([{ type: 'plan.doubted', reason: mentioning('Alertmanager', 500) }]);
   await end();
+});
+
+it('warns when the silence cannot be removed', async () => {
+  const { told: events, end } = await silence(200, 503);
+  await end();
+  expect(events).toMatchObject([{ type: 'plan.doubted', reason: mentioning(503) }]);
 });

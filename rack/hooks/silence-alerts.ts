@@ -68,8 +68,13 @@ export async function silenceAlerts({ spec, run, openHttp, clock, emit }: Silenc
   return async () => {
     ended.abort();
     await renewing;
-    // Ignore a failure: the silence expires soon anyway.
-    if (id !== undefined) await call({ method: 'DELETE', url: `${base}/silence/${id}` }).catch(() => undefined);
+    if (id === undefined) return;
+    await call({ method: 'DELETE', url: `${base}/silence/${id}` }).catch((thrown: unknown) =>
+      emit({
+        type: 'plan.doubted',
+        reason: `Alerts stay silenced until the silence expires: ${faultFrom(thrown).message}`,
+      }),
+    );
   };
 }
 

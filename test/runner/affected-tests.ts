@@ -1,6 +1,9 @@
 /** Which test files a changed source path calls for. Every matching row counts. */
 const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
-  [/^(pxe|rack\/boots|bin\/adapters\/sockets)\//, /^test\/(firmware\/|interop\/(boot|dhcp|doctor)|attack\/floods)/],
+  [
+    /^(pxe|rack\/boots|bin\/adapters\/sockets)\//,
+    /^test\/(firmware\/|interop\/(boot|dhcp|doctor|proxy)|attack\/floods)/,
+  ],
   [/^(pxe\/power|rack\/power|agent\/power)\//, /^test\/.*(bmc|power)/],
   [/^(node-agent|packaging\/node-image)\//, /^test\/kernel\//],
   [/^(packaging|bin\/demo)\/|^bin\/rackwright\.ts$|push-image|node-agent-push/, /^test\/packages\//],

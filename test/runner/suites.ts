@@ -55,6 +55,7 @@ export const suites: readonly Suite[] = [
       binary('tftp', 'tftp-hpa'),
       binary('atftp', 'atftp'),
       binary('chronyd', 'chrony'),
+      binary('tinyproxy', 'tinyproxy-bin'),
       binary('etcd', 'etcd-server'),
       binary('etcdctl', 'etcd-client'),
       ...bmcSimulators(),

@@ -1,3 +1,4 @@
+import { faultFrom } from '../../../core/fault.ts';
 import type { MachineSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { Approval } from '../../../rack/run/approve-plan.ts';
 import type { OpenRack } from '../../../rack/run/open-rack.ts';
@@ -21,7 +22,11 @@ export async function proposeDefragment(
         .then(
           ({ leader, memberId }) => leader === memberId,
           // Skip an unreachable member: it is defragmented once it is back, or else replaced.
-          () => undefined,
+          (thrown: unknown) => {
+            const reason = `etcd on ${entry.name} is not defragmented: ${faultFrom(thrown).message}`;
+            options.emit({ type: 'plan.doubted', reason });
+            return undefined;
+          },
         ),
     ),
   );

@@ -49,6 +49,12 @@ describe('probeImage', () => {
     expect(requests.filter((line) => line.includes(basic))).toEqual([`${at('https://mirror.lab:5000/v2')} ${basic}`]);
   });
 
+  it('does not call an image missing while a mirror that may have it is unreachable', async () => {
+    const { fetchAnswer } = registry({ [at('https://ghcr.io/v2')]: { status: 404 } });
+    const mirrors = { '*': { endpoints: ['https://mirror.lab'], fallback: true } };
+    expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toMatchObject({ kind: 'unasked' });
+  });
+
   it('fetches an anonymous token and retries with it', async () => {
     const challenge =
       'Bearer realm="https://ghcr.io/token",service="ghcr.io",scope="repository:siderolabs/installer:pull"';

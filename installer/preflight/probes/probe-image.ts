@@ -25,21 +25,24 @@ export async function probeImage(
   signal: AbortSignal,
 ): Promise<ImageAnswer> {
   const { host, repository, version } = parseReference(reference);
-  let last: ImageAnswer = { kind: 'unasked', why: 'no registry endpoint is allowed' };
+  const answers: ImageAnswer[] = [];
   for (const base of endpointsOf(host, registries)) {
     const login = loginOf(registries?.hosts?.[URL.parse(base)?.host ?? '']);
     const basic = login && {
       authorization: `Basic ${Buffer.from(`${login.username}:${login.password}`).toString('base64')}`,
     };
-    last = await probeAt(`${base}/${repository}/manifests/${version}`, basic, fetchAnswer, signal).catch(
+    const answer = await probeAt(`${base}/${repository}/manifests/${version}`, basic, fetchAnswer, signal).catch(
       (thrown: unknown) => ({
         kind: 'unasked' as const,
         why: faultFrom(thrown).message,
       }),
     );
-    if (last.kind === 'there') return last;
+    if (answer.kind === 'there') return answer;
+    answers.push(answer);
   }
-  return last;
+  // An endpoint that did not answer may have the image.
+  const unknown = answers.findLast(({ kind }) => kind === 'unasked');
+  return unknown ?? answers.at(-1) ?? { kind: 'unasked', why: 'no registry endpoint is allowed' };
 }
 
 /** Splits a reference such as `ghcr.io/siderolabs/installer:v1.13.9`. The default host is Docker Hub. */

@@ -119,6 +119,25 @@ describe('a third-party BMC', () => {
     expect(await power.describe?.(signal)).toMatchObject({ firmwareVersion: '1.00', problems: [] });
   });
 
+  it('OpenIPMI: an operator reads the power state although ipmitool warns of a failed request', async () => {
+    const [port = 0, serialPort = 0] = await freePorts(2);
+    let printed = '';
+    const asOperator: RunProgram = async ({ argv: [program = '', ...args], ...call }, stop) => {
+      const result = await runIpmitool({ ...call, argv: [program, '-L', 'OPERATOR', ...args] }, stop);
+      printed = result.output;
+      return result;
+    };
+    const place = { address: '127.0.0.1', port, login: bmcLogin, by: 'ipmi_sim' };
+    await answering(
+      await startIpmiSim(await folder(), { port, serialPort, machine: '' }),
+      ipmiPower(place, runIpmitool),
+    );
+    expect([await ipmiPower(place, asOperator).status(signal), printed]).toEqual([
+      'off',
+      expect.stringContaining('failed'),
+    ]);
+  });
+
   it('OpenIPMI: reports its firmware version', async () => {
     const [port = 0, serialPort = 0] = await freePorts(2);
     const power = ipmiPower({ address: '127.0.0.1', port, login: bmcLogin, by: 'ipmi_sim' }, runIpmitool);

@@ -79,7 +79,11 @@ it.each([
         { spec, identities, folder: directory, signal },
         ports,
       );
-    const chosen = await chooseBackup({ rack: spec.name, folder: directory, members: of }, identities, ports);
+    const chosen = await chooseBackup(
+      { rack: spec.name, folder: directory, members: of, onCorrupt: () => undefined },
+      identities,
+      ports,
+    );
     expect(chosen).toMatchObject({ path, content: { revision: 52 } });
 
     const uploaded = join(directory, 'uploaded.db');

@@ -8,8 +8,11 @@ import { listDirectories } from '../../../bin/adapters/files/list-directories.ts
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
+import { fetchHttp } from '../../../bin/adapters/sockets/http/request-http.ts';
 import { runCli } from '../../../bin/run-cli.ts';
 import type { HttpRequest } from '../../../core/ports.ts';
+import { SecretText } from '../../../core/values/secret-text.ts';
+import { probeImage } from '../../../installer/preflight/probes/probe-image.ts';
 import { rackText } from '../../catalog/rack-text.ts';
 import { CliWorld } from '../../fakes/cli-world.ts';
 import { mentions } from '../../fakes/mentions.ts';
@@ -27,7 +30,7 @@ afterAll(() => opened.disposeAsync());
 function operator(
   repository: string,
   own: Record<string, string> = {},
-  { host = registry, password = login.password } = {},
+  { host = registry, password = login.password, isInDockerConfig = false } = {},
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'rackwright-push-'));
   opened.defer(() => rmSync(folder, { recursive: true }));
@@ -43,7 +46,11 @@ function operator(
     mkdirSync(dirname(join(folder, 'fleet', path)), { recursive: true });
     writeFileSync(join(folder, 'fleet', path), text);
   }
-  const env = { HOME: folder, RACKWRIGHT_REGISTRY_USER: login.user, RACKWRIGHT_REGISTRY_PASSWORD: password };
+  const auths = { [host]: { auth: btoa(`${login.user}:${password}`) } };
+  if (isInDockerConfig) writeFileSync(join(folder, 'config.json'), JSON.stringify({ auths }));
+  const env = isInDockerConfig
+    ? { HOME: folder, DOCKER_CONFIG: folder }
+    : { HOME: folder, RACKWRIGHT_REGISTRY_USER: login.user, RACKWRIGHT_REGISTRY_PASSWORD: password };
   const headers = { authorization, accept: 'application/vnd.oci.image.manifest.v1+json' };
   const get = (path: string) => fetch(`http://${host}/v2/${repository}/${path}`, { headers });
   return {
@@ -84,6 +91,16 @@ describe('rackwright platform push, to a real registry', () => {
     expect((await pushed()).filter((path) => /git|old/.test(path))).toEqual([]);
     expect(await push('--from', 'fleet')).toMatch(/^0 .* unchanged/);
     expect(await tags()).toContainEqual(expect.stringMatching(/^1\.0\.0-balancer-/));
+  });
+
+  it("takes its login from Docker's config, and the image check finds the result through a mirror with a login", async () => {
+    expect(await operator('racks/docker', {}, { isInDockerConfig: true }).push()).toMatch(/^0 /);
+    const mirrors = { 'example.test': { endpoints: [`http://${registry}/v2`], fallback: false } };
+    const hosts = { [registry]: { username: login.user, loaded: { password: new SecretText(login.password) } } };
+    const { signal } = new AbortController();
+    expect(await probeImage('example.test/racks/docker:main', { mirrors, hosts }, fetchHttp, signal)).toMatchObject({
+      kind: 'there',
+    });
   });
 
   it('removes no files unless requested', async () => {

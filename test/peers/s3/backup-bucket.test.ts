@@ -8,6 +8,12 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
+import {
+  CreateBucketCommand,
+  GetObjectRetentionCommand,
+  PutObjectLockConfigurationCommand,
+  S3Client,
+} from '@aws-sdk/client-s3';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { copyToBucket } from '../../../agent/etcd/backup/bucket/copy-to-bucket.ts';
 import { fetchBackup } from '../../../agent/etcd/backup/bucket/fetch-backup.ts';
@@ -47,9 +53,9 @@ const proxy = createServer((incoming, response) => {
   });
 });
 
-function bucket(addressing?: 'virtual-hosted', sessionToken?: string) {
+function bucket(addressing?: 'virtual-hosted', sessionToken?: string, name = bucketName) {
   const openHttp = createHttpClient({ env: { HTTP_PROXY: `127.0.0.1:${(proxy.address() as AddressInfo).port}` } });
-  const settings = { endpoint: `http://${s3Domain}`, name: bucketName, region: 'us-east-1', addressing };
+  const settings = { endpoint: `http://${s3Domain}`, name, region: 'us-east-1', addressing };
   return openBucket(settings, { ...credentials, ...(sessionToken && { sessionToken }) }, openHttp);
 }
 
@@ -87,6 +93,26 @@ describe('an upload to SeaweedFS', () => {
     expect(puts.map(({ url }) => url.searchParams.get('partNumber')).toSorted()).toEqual(['1', '2', '2', '2', '3']);
     expect(puts.map(({ headers }) => headers['content-md5'])).toEqual(puts.map(({ md5 }) => md5));
     expect(left).toEqual([]);
+  });
+
+  it('is retained by a bucket with Object Lock', async () => {
+    const endpoint = `http://127.0.0.1:${seaweed.port}`;
+    const admin = new S3Client({ endpoint, region: 'us-east-1', credentials, forcePathStyle: true });
+    const Bucket = 'locked';
+    await admin.send(new CreateBucketCommand({ Bucket, ObjectLockEnabledForBucket: true }));
+    const Rule = { DefaultRetention: { Mode: 'COMPLIANCE', Days: 1 } } as const;
+    await admin.send(
+      new PutObjectLockConfigurationCommand({
+        Bucket,
+        ObjectLockConfiguration: { ObjectLockEnabled: 'Enabled', Rule },
+      }),
+    );
+    await upload('retained', 'content', bucket(undefined, undefined, Bucket));
+    expect(seen.find(({ method }) => method === 'PUT')?.headers).toHaveProperty('content-md5');
+    expect(await admin.send(new GetObjectRetentionCommand({ Bucket, Key: 'retained' }))).toMatchObject({
+      Retention: { Mode: 'COMPLIANCE' },
+    });
+    admin.destroy();
   });
 
   it('puts the bucket into the host name with virtual-hosted addressing', async () => {

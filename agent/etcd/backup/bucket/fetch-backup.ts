@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { EtcdSnapshot } from '../../../../cluster/index.ts';
-import { defineFault, Fault } from '../../../../core/fault.ts';
-import { type BackupPorts, verifyBackup } from '../verify-backup.ts';
+import { defineFault, type Fault } from '../../../../core/fault.ts';
+import { type BackupPorts, isCorruption, verifyBackup } from '../verify-backup.ts';
 import type { Bucket } from './bucket.ts';
 import { listBucketBackups } from './copy-to-bucket.ts';
 
@@ -12,8 +12,6 @@ const bucketEmpty = defineFault<{ rack: string; place: string }>('agent/bucket-e
   state: () => 'Nothing was fetched.',
   remedy: () => 'Check backups.bucket and name in the rack file: backup names start with the rack name.',
 });
-
-const corruptionCodes: readonly string[] = ['talos/secrets-locked', 'cluster/etcd-snapshot-damaged'];
 
 export interface FetchBackup {
   readonly rack: string;
@@ -52,7 +50,7 @@ export async function fetchBackup(
       return { ...snapshot, path };
     } catch (thrown) {
       await ports.largeFiles.remove(draft);
-      if (!(thrown instanceof Fault) || !corruptionCodes.includes(thrown.code) || signal.aborted) throw thrown;
+      if (!isCorruption(thrown) || signal.aborted) throw thrown;
       onCorrupt(address, thrown);
       first ??= thrown;
     }

@@ -59,7 +59,9 @@ export async function findRestoreSource(
     if (path !== undefined) emit({ type: 'file.written', path, what: `etcd data of ${entry.name}` });
   }
   const members = spec.machines.filter(({ role }) => role === 'controlplane').length;
-  const backup = await chooseBackup({ rack: spec.name, folder, members }, identities, ports);
+  const onCorrupt = (path: string, { message }: Error) =>
+    emit({ type: 'plan.doubted', reason: `Skipping backup ${path}: ${message}.` });
+  const backup = await chooseBackup({ rack: spec.name, folder, members, onCorrupt }, identities, ports);
   if (backup === undefined && !readOnly) throw noBackup({ folder });
   return { backup, identities };
 }

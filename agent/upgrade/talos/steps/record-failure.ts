@@ -19,8 +19,12 @@ export const failureRecorder =
   async (entry, why) => {
     if (options.readOnly) return undefined;
     const { stop: signal, stateDirectory, emit } = options;
-    // If Kubernetes is unreachable, the local journal still records the failure.
-    await cluster.kube((client) => cordonFailed(client, entry.name, why, signal)).catch(() => undefined);
+    await cluster
+      .kube((client) => cordonFailed(client, entry.name, why, signal))
+      .catch((thrown: unknown) => {
+        const reason = `Cannot mark node ${entry.name} as failed, so only this computer's journal records it: ${faultFrom(thrown).message}`;
+        emit({ type: 'plan.doubted', reason });
+      });
     const log = await cluster
       .talos(entry, async (client) => {
         const entries = await readBootEntries(client, { signal });
