@@ -1,6 +1,5 @@
 /** Public API of `agent/`: day-2 operations on a running cluster. */
 
-export { driftLines } from './daemon/drift-lines.ts';
 export { runAgent } from './daemon/run-agent.ts';
 export { backUpEtcd, type EtcdBackup } from './etcd/backup/back-up-etcd.ts';
 export { backupDirectoryIn } from './etcd/backup/backup-deps.ts';

@@ -1,9 +1,12 @@
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { StampedEvent } from '../core/event.ts';
+import type { RackState } from '../core/rack-state.ts';
 import { parseTimestamp } from '../core/values/timestamp.ts';
+import { stateGauges } from './state-gauges.ts';
 
 export interface Metrics {
   show(event: StampedEvent): void;
+  readonly setState: (state: RackState) => void;
   /** Renders the metrics in the Prometheus text format, with its content type. */
   render(): Promise<{ readonly contentType: string; readonly text: string }>;
 }
@@ -57,7 +60,11 @@ export function createMetrics(): Metrics {
   });
   const exit = new Gauge({ name: 'rackwright_run_exit_code', help: 'Exit code of the finished run', registers });
 
+  // Registered on first use: a command that does not monitor the rack must not report it as idle.
+  let setState: Metrics['setState'] | undefined;
+
   return {
+    setState: (state) => (setState ??= stateGauges(registry))(state),
     show(event) {
       switch (event.type) {
         case 'boot.asked':

@@ -1,9 +1,10 @@
 import { dirname } from 'node:path';
 import { faultFrom, viewOf } from '../../core/fault.ts';
-import type { Clock, Files, LargeFiles, Random } from '../../core/ports.ts';
+import type { Clock, Files, HostClock, LargeFiles, Random } from '../../core/ports.ts';
 import type { OnProgress } from '../../core/progress.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { StatusLine } from '../../core/status-line.ts';
+import { seconds } from '../../core/values/millis.ts';
 import type { AccessFiles } from '../../rack/access/access-files.ts';
 import { checkCertificates } from '../../rack/access/check-certificates.ts';
 import { clusterAccess } from '../../rack/access/cluster-access.ts';
@@ -12,12 +13,14 @@ import { requireRole, rolesFor } from '../../rack/access/require-role.ts';
 import { temporaryKubeconfig } from '../../rack/access/temporary-kubeconfig.ts';
 import { caNames } from '../../rack/memory/secrets/ca-rotation.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
+import { stateStore } from '../../rack/shared/state-store.ts';
 import { type ClusterFacts, responseOf } from './cluster-facts.ts';
 import { evaluateStatus } from './evaluate-status.ts';
 import { type CommandPaths, nextCommands } from './next-commands.ts';
 import { readBackupFacts } from './read-backup-facts.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
 import { readJournalFacts } from './read-journal-facts.ts';
+import { readSharedFacts } from './read-shared-facts.ts';
 
 export interface StatusJob {
   readonly spec: RackSpec;
@@ -28,6 +31,8 @@ export interface StatusJob {
   readonly typed: CommandPaths;
   /** Returns the PID of the process that is working on the rack, if any. */
   readonly writerOf: () => Promise<number | undefined>;
+  /** Receives the facts behind the status lines. */
+  readonly onFacts?: (facts: ClusterFacts) => void;
 }
 
 /** The same threshold as `rackwright certs`. */
@@ -39,12 +44,13 @@ const warnDays = 30;
  * secrets.
  */
 export async function checkStatus(
-  { spec, secrets, accessFiles, journalPath, typed, writerOf }: StatusJob,
+  { spec, secrets, accessFiles, journalPath, typed, writerOf, onFacts }: StatusJob,
   ports: {
     readonly files: Files;
     readonly largeFiles: Pick<LargeFiles, 'list'>;
     readonly clock: Clock;
     readonly random: Random;
+    readonly host?: Pick<HostClock, 'processes'>;
   },
   onProgress?: OnProgress,
 ): Promise<readonly StatusLine[]> {
@@ -56,26 +62,34 @@ export async function checkStatus(
   // A temporary kubeconfig comes first: the one next to the rack file may be missing or expired.
   const files = { readText: async (path: string) => (await issue()) ?? ports.files.readText(path) };
   const cluster = clusterAccess({ spec, secrets, accessFiles, files, pool });
-  const memory = await readJournalFacts(journalPath, spec, ports);
+  const reading = readSharedFacts(stateStore(cluster.kube), ports);
+  // The machines are asked more if one was removed, but they do not wait long for a slow Kubernetes to say so.
+  const isRead = new AbortController();
+  const early = await Promise.race([reading, ports.clock.sleep(seconds(0.5), isRead.signal)]).finally(() =>
+    isRead.abort(),
+  );
+  const known = await readJournalFacts(journalPath, spec, ports, undefined, early ?? undefined);
   const [answers, keys, backups, workingPid] = await Promise.all([
-    readClusterFacts({ spec, cluster, removed: responseOf(memory)?.removed, onProgress }, ports.clock),
+    readClusterFacts({ spec, cluster, removed: responseOf(known)?.removed, onProgress }, ports.clock),
     readCertificates({ secrets, accessFiles, warnDays }, ports),
     readBackupFacts({ spec, stateDirectory: dirname(journalPath) }, ports),
     writerOf(),
   ]).finally(() => pool.close());
+  const shared = await reading;
+  const memory = shared === early ? known : await readJournalFacts(journalPath, spec, ports, undefined, shared);
   const working = workingPid === undefined ? {} : { workingPid };
-  return evaluateStatus(
-    {
-      talosVersion: spec.talos.version,
-      ...answers,
-      ...keys,
-      memory,
-      backups,
-      ...working,
-      rotating: rotation && caNames[rotation.authority],
-    },
-    nextCommands(typed),
-  );
+  const facts: ClusterFacts = {
+    talosVersion: spec.talos.version,
+    ...answers,
+    ...keys,
+    memory,
+    backups,
+    ...working,
+    operation: shared?.activeRun,
+    rotating: rotation && caNames[rotation.authority],
+  };
+  onFacts?.(facts);
+  return evaluateStatus(facts, nextCommands(typed));
 }
 
 /** Checks the certificates. An unreadable file becomes a reported problem instead of failing the command. */

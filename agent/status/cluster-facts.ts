@@ -27,6 +27,8 @@ export interface ClusterFacts {
   readonly backups?: BackupFacts;
   /** The process that is currently working on this rack. */
   readonly workingPid?: number;
+  /** A run that is active on any computer. */
+  readonly operation?: { readonly host: string; readonly command: string } | undefined;
 }
 
 export interface BackupFacts {
@@ -146,5 +148,5 @@ export const isKubeletAlive = ({ problem, isReporting }: NodeFacts): boolean =>
 export const nodeOf = ({ kubernetes }: Pick<ClusterFacts, 'kubernetes'>, name: string): NodeFacts | undefined =>
   responseOf(kubernetes)?.nodes.find((node) => node.name === name);
 /** Names the run that is changing the cluster, from this computer or another. */
-export const activeRunOf = ({ workingPid, kubernetes }: ClusterFacts): string | undefined =>
-  workingPid === undefined ? responseOf(kubernetes)?.lockHolder : `process ${workingPid}`;
+export const activeRunOf = ({ workingPid, kubernetes, operation }: ClusterFacts): string | undefined =>
+  workingPid === undefined ? (responseOf(kubernetes)?.lockHolder ?? operation?.host) : `process ${workingPid}`;

@@ -94,9 +94,9 @@ export const localStateRules: readonly StatusRule[] = [
     kind: 'step-unfinished',
     part: 'journal',
     severity: 'warning',
-    find({ memory, machines, workingPid }, { rackwright }) {
+    find({ memory, machines, workingPid, operation }, { rackwright }) {
       // The running process will finish these steps.
-      if (workingPid !== undefined) return [];
+      if (workingPid !== undefined || operation !== undefined) return [];
       return (responseOf(memory)?.unfinished ?? []).map(({ id, command }) => ({
         subject: id,
         machines: machines.map(({ name }) => name).filter((name) => id.split('/').includes(name)),
@@ -129,9 +129,11 @@ export const localStateRules: readonly StatusRule[] = [
     kind: 'work-under-way',
     part: 'journal',
     severity: 'notice',
-    find({ workingPid, kubernetes }, { rackwright }) {
+    find({ workingPid, kubernetes, operation }, { rackwright }) {
       if (workingPid !== undefined)
         return [{ says: `Process ${workingPid} is working on this rack.`, next: rackwright('watch') }];
+      if (operation !== undefined)
+        return [{ says: `${operation.host} is running ${operation.command}.`, next: rackwright('watch') }];
       const holder = responseOf(kubernetes)?.lockHolder;
       return holder === undefined ? [] : [{ says: `The cluster is locked by ${holder}.` }];
     },

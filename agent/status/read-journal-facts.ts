@@ -5,7 +5,9 @@ import type { Clock, Files } from '../../core/ports.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { controlStateOf, readControlRequests } from '../../rack/control/control-requests.ts';
 import { type RackMemory, rackMemory } from '../../rack/memory/rack-memory.ts';
+import { newerRequests } from '../../rack/shared/shared-control.ts';
 import type { JournalFacts, NoResponse, UnfinishedStep } from './cluster-facts.ts';
+import type { SharedFacts } from './read-shared-facts.ts';
 
 /** Reads the cluster's recorded state from the journal. Read-only, and safe while another process writes to it. */
 export async function readJournalFacts(
@@ -14,9 +16,12 @@ export async function readJournalFacts(
   ports: { readonly files: Files; readonly clock: Clock },
   /** The journal of the current run. A dry run has records that are not in the file. */
   opened?: Journal,
+  shared?: SharedFacts,
 ): Promise<JournalFacts | NoResponse> {
   try {
     const journal = opened ?? (await Journal.open(path, { ...ports, readOnly: true }));
+    if (shared !== undefined) await journal.merge(shared.entries);
+    const requests = await readControlRequests(dirname(path), ports.files);
     const memory = rackMemory(journal);
     const names = machines.map(({ name }) => name);
     return {
@@ -26,7 +31,7 @@ export async function readJournalFacts(
       isRestoring: memory.restore.stage() !== undefined,
       frozen: memory.frozenMachines(),
       removed: memory.removedMachines(),
-      ...controlStateOf(await readControlRequests(dirname(path), ports.files)),
+      ...controlStateOf([...requests, ...(shared === undefined ? [] : newerRequests(requests, shared.control))]),
       unfinished: unfinishedSteps(journal, memory),
     };
   } catch (thrown) {

@@ -26,6 +26,9 @@ import { type FindMachine, machineFinder } from '../../rack/machines/matching/fi
 import { queryLimit } from '../../rack/machines/query-each.ts';
 import { rackMemory } from '../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../rack/memory/secrets/cluster-secrets.ts';
+import { mergeSharedEntries } from '../../rack/shared/shared-journal.ts';
+import { sharedKube } from '../../rack/shared/shared-kube.ts';
+import { stateStore } from '../../rack/shared/state-store.ts';
 import { readBootEntries } from '../../talos/index.ts';
 import { apiAvailabilityGates } from '../disruption/gates/api-availability-gate.ts';
 import { strictDisruptionPolicy } from '../disruption/gates/disruption-policy.ts';
@@ -55,6 +58,7 @@ export async function checkUpgrade(
 ): Promise<readonly GateResult[]> {
   await requireRole(secrets, { rack: spec.name, purpose: 'Evaluating the upgrade gates', roles: rolesFor.admin });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
+  await mergeSharedEntries(journal, stateStore(sharedKube({ spec, secrets, accessFiles }, ports)));
   const memory = rackMemory(journal);
   const machines = spec.machines.filter(({ name }) => !memory.hasCluster() || memory.installOf(name).wasStarted);
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);

@@ -38,6 +38,8 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'doctor boot': ['doctor boot', 'sudo rackwright doctor boot --interface eth1'],
   'secrets import': ['secrets import secrets.yaml'],
   'secrets rotate': ['secrets rotate talos', 'secrets rotate kubernetes --dry-run'],
+  'secrets public-key': ['secrets public-key'],
+  'secrets rekey': ['secrets rekey', 'secrets rekey lab.yaml'],
   'secrets export': ['secrets export secrets.yaml'],
   'journal verify': ['journal verify'],
   'journal show': ['journal show --machine cp-1', 'journal show lab.yaml -o yaml'],

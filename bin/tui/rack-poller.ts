@@ -1,7 +1,9 @@
+import type { StampedEvent } from '../../core/event.ts';
 import { foldView, noFacts, type PageName, type PageState, type RackFacts } from '../../ui/pages/index.ts';
 import type { World } from '../session/world.ts';
 import { type DataPart, sources } from './data-sources.ts';
 import { followKernel } from './follow-kernel.ts';
+import { followRemoteRuns } from './follow-remote-runs.ts';
 import { followRuns } from './follow-runs.ts';
 import type { Reader } from './open-reader.ts';
 import type { SelectedRack } from './select-rack.ts';
@@ -117,21 +119,37 @@ export class RackPoller {
     this.#change({ [part]: reading.problem === undefined ? reading : { ...before, ...reading } }, isFirst);
   }
 
-  async #follow({ stateDirectory }: SelectedRack, signal: AbortSignal): Promise<void> {
+  async #follow(chosen: SelectedRack, signal: AbortSignal): Promise<void> {
+    const { stateDirectory } = chosen;
     if (stateDirectory === undefined) return;
+    let isRemoteActive = false;
     const isAlive = async () => {
-      const isRackBusy = (await this.#world.writerOf(stateDirectory)) !== undefined;
+      const isLocal = (await this.#world.writerOf(stateDirectory)) !== undefined;
+      const isRackBusy = isLocal || isRemoteActive;
       if (isRackBusy !== this.facts.isRackBusy && !signal.aborted) this.#change({ isRackBusy });
-      return isRackBusy;
+      return isLocal;
+    };
+    const onActive = (isActive: boolean) => {
+      isRemoteActive = isActive;
     };
     let endedAt = '';
-    for await (const event of followRuns(stateDirectory, this.#world, isAlive, signal)) {
-      if (signal.aborted) return;
-      this.#change({ run: foldView(this.facts.run, event) }, false);
-      if (event.type !== 'run.finished' || event.at === endedAt) continue;
-      endedAt = event.at;
-      this.invalidateAll();
-    }
+    /** The source of the run on screen: the one whose run started last. */
+    let shown: unknown;
+    const show = async (events: AsyncIterable<StampedEvent>) => {
+      for await (const event of events) {
+        if (signal.aborted) return;
+        if (event.type === 'run.started' || shown === undefined) shown = events;
+        if (shown !== events) continue;
+        this.#change({ run: foldView(this.facts.run, event) }, false);
+        if (event.type !== 'run.finished' || event.at === endedAt) continue;
+        endedAt = event.at;
+        this.invalidateAll();
+      }
+    };
+    await Promise.all([
+      show(followRuns(stateDirectory, this.#world, isAlive, signal)),
+      show(followRemoteRuns(chosen, this.#world, onActive, signal)),
+    ]);
   }
 
   #change(next: Partial<RackFacts>, isAwaited = true): void {

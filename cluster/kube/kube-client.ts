@@ -49,7 +49,13 @@ export interface KubeClient {
     signal?: AbortSignal,
   ): Promise<KubeObject | undefined>;
   /** Lists all objects of a kind, optionally in one namespace. Empty if the kind is not served yet. */
-  list(apiVersion: string, kind: string, namespace?: string, signal?: AbortSignal): Promise<readonly KubeObject[]>;
+  list(
+    apiVersion: string,
+    kind: string,
+    namespace?: string,
+    signal?: AbortSignal,
+    labelSelector?: string,
+  ): Promise<readonly KubeObject[]>;
   /** Lists the pods on one node, in all namespaces. */
   podsOn(node: string, signal?: AbortSignal): Promise<readonly KubeObject[]>;
   /** Also resolves if the object does not exist. Finalizers may still be running afterwards. */
@@ -179,12 +185,12 @@ export function connectKube(kubeconfigText: string, at?: string): KubeClient {
       });
     },
 
-    async list(apiVersion, kind, namespace, signal) {
+    async list(apiVersion, kind, namespace, signal, labelSelector) {
       const items = await absentWhenNotFound(async () => {
         const resource = await resourceOf(apiVersion, kind, signal);
         if (resource === undefined) return [];
         const path = pathOf(apiVersion, resource, namespace);
-        return listPages(transport, { path, what: `list ${kind}` }, signal);
+        return listPages(transport, { path, labelSelector, what: `list ${kind}` }, signal);
       });
       // Items in a list response have neither apiVersion nor kind.
       return (items ?? []).map((item) => ({ ...item, apiVersion, kind }));

@@ -10,12 +10,23 @@ const pageSize = 500;
  */
 export async function listPages(
   transport: Pick<KubeTransport, 'sendForJson'>,
-  { path, what, fieldSelector }: { readonly path: string; readonly what: string; readonly fieldSelector?: string },
+  {
+    path,
+    what,
+    fieldSelector,
+    labelSelector,
+  }: {
+    readonly path: string;
+    readonly what: string;
+    readonly fieldSelector?: string;
+    readonly labelSelector?: string | undefined;
+  },
   signal?: AbortSignal,
 ): Promise<readonly KubeObject[]> {
   const items: KubeObject[] = [];
   const query = new URLSearchParams({
     ...(fieldSelector === undefined ? {} : { fieldSelector }),
+    ...(labelSelector === undefined ? {} : { labelSelector }),
     limit: `${pageSize}`,
   });
   for (;;) {

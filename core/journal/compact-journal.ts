@@ -3,10 +3,14 @@ import { hashEntry, type JournalEntry, type JournalRecord } from './journal-entr
 /**
  * Builds a checkpoint entry that replaces `entries`. It continues their hash chain, references the last of them, and
  * embeds unchanged those that are still relevant. The state of every step, approved disk and frozen machine is
- * preserved; only the history is dropped.
+ * preserved; only the history is dropped. `last` is the last entry in the file.
  */
-export function compactEntries(entries: readonly JournalEntry[], at: string, fence?: number): JournalEntry | undefined {
-  const last = entries.at(-1);
+export function compactEntries(
+  entries: readonly JournalEntry[],
+  at: string,
+  fence?: number,
+  last = entries.at(-1),
+): JournalEntry | undefined {
   if (last === undefined) return undefined;
   const retained = new Set(latestEntries(entries));
   return hashEntry({
@@ -22,14 +26,15 @@ export function compactEntries(entries: readonly JournalEntry[], at: string, fen
   });
 }
 
-/** Selects the latest entry for each piece of state. Record types that `keysOf` does not list are always retained. */
+/** Selects the latest entry for each piece of state. Record types that `stateKeysOf` does not list are always retained. */
 function latestEntries(entries: readonly JournalEntry[]): Iterable<JournalEntry> {
   const latest = new Map<string, JournalEntry>();
-  for (const entry of entries) for (const key of keysOf(entry.record, entry.seq)) latest.set(key, entry);
+  for (const entry of entries) for (const key of stateKeysOf(entry.record, entry.seq)) latest.set(key, entry);
   return latest.values();
 }
 
-function keysOf(record: JournalRecord, seq: number): readonly string[] {
+/** The pieces of state that a record sets. A later record with the same key supersedes it. */
+export function stateKeysOf(record: JournalRecord, seq: number): readonly string[] {
   switch (record.type) {
     case 'step.failed':
     case 'run.ended':

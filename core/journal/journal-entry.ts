@@ -4,7 +4,14 @@ import type { DiskVolume } from '../machines/machine.ts';
 import type { Memory } from '../plan/step.ts';
 
 /** The journal stores only what cannot be read back from the machines. */
-export type JournalRecord =
+export type JournalRecord = RecordContent & {
+  /** Set on a record that another computer wrote; see causal-order.ts. */
+  readonly origin?: { readonly id: string; readonly order: number };
+  /** The record was reconstructed from the machines, and not written by the run that did the work. */
+  readonly isInferred?: true;
+};
+
+type RecordContent =
   | { readonly type: 'run.started'; readonly rack: string; readonly command: string }
   /** Keyed by machine: the disk to be written and the contents found on it. */
   | {

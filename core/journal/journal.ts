@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { StepHistory } from '../plan/step.ts';
 import type { Clock, Files } from '../ports.ts';
+import { byOrder, inCausalOrder, type PortableEntry } from './causal-order.ts';
 import { compactEntries } from './compact-journal.ts';
 import { readJournalText, writeEndMarker } from './end-marker.ts';
 import { firstHash, hashEntry, type JournalEntry, type JournalRecord } from './journal-entry.ts';
@@ -36,7 +37,10 @@ export interface JournalPorts {
  * announces, or after the observation that it records.
  */
 export class Journal {
-  readonly #entries: JournalEntry[];
+  /** Called with each durable record. `append` waits for it, so it too precedes the effect that the record announces. */
+  afterAppend: ((record: JournalRecord) => Promise<void>) | undefined;
+  #written: JournalEntry[];
+  #entries: JournalEntry[] = [];
   readonly #pasts = new Map<string, StepHistory>();
   readonly #path: string;
   readonly #ports: JournalPorts;
@@ -44,9 +48,9 @@ export class Journal {
 
   private constructor(path: string, entries: readonly JournalEntry[], ports: JournalPorts) {
     this.#path = path;
-    this.#entries = [...entries];
+    this.#written = [...entries];
     this.#ports = ports;
-    for (const { record } of entries) this.#learn(record);
+    this.#replay();
   }
 
   /**
@@ -69,33 +73,37 @@ export class Journal {
     return new Journal(path, entries, ports);
   }
 
+  /** The entries of all computers, oldest first. */
   get entries(): readonly JournalEntry[] {
     return this.#entries;
+  }
+
+  /** The same entries in file order. */
+  get written(): readonly JournalEntry[] {
+    return this.#written;
   }
 
   /**
    * Resolves once the record is durable and valid. Concurrent appends are serialized. Fault: `core/writer-superseded`.
    */
-  append(record: JournalRecord): Promise<void> {
-    return this.#inTurn(async () => {
-      const { files, clock, readOnly = false, writer } = this.#ports;
-      const last = this.#entries.at(-1);
-      const entry = hashEntry({
-        seq: (last?.seq ?? 0) + 1,
-        at: clock.now().toISOString(),
-        record,
-        prev: last?.hash ?? firstHash,
-        ...(writer === undefined ? {} : { fence: writer.fence() }),
-      });
-      if (!readOnly) {
-        await this.#ensureCurrent();
-        await files.appendDurably(this.#path, `${JSON.stringify(entry)}\n`);
-        // Check again: a writer that took over in the meantime has not read this line, which makes it void.
-        await this.#ensureCurrent();
-        if (record.type === 'run.ended') await writeEndMarker(this.#path, entry, files);
-      }
-      this.#entries.push(entry);
+  async append(record: JournalRecord): Promise<void> {
+    await this.#inTurn(async () => {
+      this.#entries.push(...(await this.#write([{ at: this.#ports.clock.now().toISOString(), record }])));
       this.#learn(record);
+    });
+    await this.afterAppend?.(record);
+  }
+
+  /** Appends those entries of other computers that this journal lacks. They take effect in causal order. */
+  merge(others: readonly PortableEntry[]): Promise<void> {
+    return this.#inTurn(async () => {
+      const known = new Set(this.#written.map(({ hash, record }) => record.origin?.id ?? hash));
+      const missing = others.filter(({ id }) => !known.has(id)).sort(byOrder);
+      if (missing.length === 0) return;
+      await this.#write(
+        missing.map(({ id, order, at, record }) => ({ at, record: { ...record, origin: { id, order } } })),
+      );
+      this.#replay();
     });
   }
 
@@ -110,6 +118,7 @@ export class Journal {
         this.#entries,
         this.#ports.clock.now().toISOString(),
         this.#ports.writer?.fence(),
+        this.#written.at(-1),
       );
       if (checkpoint?.record.type !== 'journal.compacted') return;
       const { kept } = checkpoint.record;
@@ -121,11 +130,12 @@ export class Journal {
       // A writer that took over in the meantime may have appended entries, which would be lost.
       if ((await files.readText(this.#path)) !== text) throw writerSuperseded({ path: this.#path });
       // The checkpoint references the last entry but few earlier ones, so move the end marker there first.
-      const last = this.#entries.at(-1);
+      const last = this.#written.at(-1);
       if (last !== undefined) await writeEndMarker(this.#path, last, files);
       await files.writeAtomically(this.#path, `${JSON.stringify(checkpoint)}\n`, 0o600);
       await this.#ensureCurrent();
-      this.#entries.splice(0, Infinity, ...kept, checkpoint);
+      this.#written = [...kept, checkpoint];
+      this.#entries = [...this.#written];
     });
     return archive;
   }
@@ -144,6 +154,32 @@ export class Journal {
     this.#tail = written;
     written.catch(() => undefined);
     return written;
+  }
+
+  async #write(records: readonly Pick<JournalEntry, 'at' | 'record'>[]): Promise<readonly JournalEntry[]> {
+    const { files, readOnly = false, writer } = this.#ports;
+    const fence = writer === undefined ? {} : { fence: writer.fence() };
+    const added: JournalEntry[] = [];
+    for (const { at, record } of records) {
+      const last = added.at(-1) ?? this.#written.at(-1);
+      added.push(hashEntry({ seq: (last?.seq ?? 0) + 1, at, record, prev: last?.hash ?? firstHash, ...fence }));
+    }
+    if (!readOnly) {
+      await this.#ensureCurrent();
+      await files.appendDurably(this.#path, added.map((entry) => `${JSON.stringify(entry)}\n`).join(''));
+      // Check again: a writer that took over in the meantime has not read these lines, which makes them void.
+      await this.#ensureCurrent();
+      const last = added.at(-1);
+      if (last?.record.type === 'run.ended') await writeEndMarker(this.#path, last, files);
+    }
+    for (const entry of added) this.#written.push(entry);
+    return added;
+  }
+
+  #replay(): void {
+    this.#entries = inCausalOrder(this.#written);
+    this.#pasts.clear();
+    for (const { record } of this.#entries) this.#learn(record);
   }
 
   async #ensureCurrent(): Promise<void> {

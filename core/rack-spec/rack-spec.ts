@@ -13,6 +13,7 @@ import type { MachineNetwork } from './keys/machine-network.ts';
 import { platformSettings } from './keys/platform.ts';
 import { registries } from './keys/registries.ts';
 import { dnsLabel, dnsName, imageReference, ipAddress, ipv4, ipv6, ipv6Prefix, subnet } from './keys/scalars.ts';
+import { sharedSecretsSettings } from './keys/shared-secrets.ts';
 import { storageSettings } from './keys/storage.ts';
 import { talosSettings } from './keys/talos-settings.ts';
 import type { PoolSpec } from './pools-of.ts';
@@ -143,6 +144,7 @@ export const rackShape = z.strictObject({
   hooks: z.array(hook).optional().describe('Programs or URLs to call before or after machines are changed.'),
   alerts: alertSettings.optional().describe('Alerts to silence while machines are changed.'),
   agent: agentSettings.optional().describe('Notifications sent by rackwright agent.'),
+  secrets: sharedSecretsSettings.optional().describe('Who can decrypt the cluster secrets, and where they are stored.'),
   backups: backupSettings.optional().describe('etcd backup schedule, destination and retention.'),
   platform: platformSettings
     .optional()

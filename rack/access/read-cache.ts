@@ -102,8 +102,10 @@ export class ReadCache {
   }
 
   #kube(client: KubeClient): KubeClient {
-    const list: KubeClient['list'] = (version, kind, namespace, signal) =>
-      this.#share(['list', version, kind, namespace], () => client.list(version, kind, namespace, signal));
+    const list: KubeClient['list'] = (version, kind, namespace, signal, labels) =>
+      this.#share(['list', version, kind, namespace, labels], () =>
+        client.list(version, kind, namespace, signal, labels),
+      );
     const index = (kind: string, path: readonly string[], signal?: AbortSignal) =>
       this.#share(['index', kind], async () =>
         Map.groupBy(await list('v1', kind, undefined, signal), (one) => digText(one, ...path)),

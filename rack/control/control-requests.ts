@@ -1,4 +1,5 @@
 import type { Clock, Files } from '../../core/ports.ts';
+import { parseTimestamp } from '../../core/values/timestamp.ts';
 
 /** A control request to the runs of a rack, issued from another terminal. The reason is shown to other operators. */
 export type ControlRequest =
@@ -28,14 +29,27 @@ const pathIn = (stateDirectory: string): string => `${stateDirectory}/orders.jso
 export async function issueControlRequest(
   stateDirectory: string,
   request: ControlRequest,
-  { files, clock }: { readonly files: Pick<Files, 'appendDurably'>; readonly clock: Pick<Clock, 'now'> },
+  { files, clock }: { readonly files: Pick<Files, 'appendDurably' | 'readText'>; readonly clock: Pick<Clock, 'now'> },
 ): Promise<void> {
-  // The leading newline terminates any partial line left by a crash.
-  await files.appendDurably(
-    pathIn(stateDirectory),
-    `\n${JSON.stringify({ at: clock.now().toISOString(), ...request })}\n`,
-  );
+  // Computers merge requests by time, so this one must be dated after the one that it replaces, whatever the clock says.
+  const key = controlKeyOf(request);
+  const replaced = (await readControlRequests(stateDirectory, files)).findLast((one) => controlKeyOf(one) === key);
+  const earliest = (parseTimestamp(replaced?.at ?? '') ?? 0) + 1;
+  // oxlint-disable-next-line no-restricted-globals -- converts a time, and does not read the clock
+  const at = new Date(Math.max(clock.now().getTime(), earliest));
+  await appendControlRequest(stateDirectory, { at: at.toISOString(), ...request }, files);
 }
+
+/** The leading newline terminates any partial line left by a crash. */
+export const appendControlRequest = (
+  stateDirectory: string,
+  request: IssuedControlRequest,
+  files: Pick<Files, 'appendDurably'>,
+): Promise<void> => files.appendDurably(pathIn(stateDirectory), `\n${JSON.stringify(request)}\n`);
+
+/** A request replaces earlier ones with the same key. */
+export const controlKeyOf = (request: ControlRequest): string =>
+  'machine' in request ? `lock ${request.machine}` : request.order === 'abort' ? 'abort' : 'pause';
 
 /** Reads all control requests ever issued, oldest first. */
 export async function readControlRequests(

@@ -5,9 +5,12 @@ import { encodeMachineSnapshot, installStepId, type MachineSnapshot } from './ma
 
 const bootstrapStepId = 'bootstrap-etcd';
 
-/** Whether the cluster was found running, as opposed to installed with this journal. */
-export const wasClusterFound = (journal: Pick<Journal, 'pastOf'>): boolean =>
-  journal.pastOf(bootstrapStepId).memory?.['found'] !== undefined;
+/** Whether the cluster was found running or installed by another computer, as opposed to installed with this journal. */
+export const wasClusterFound = (journal: Pick<Journal, 'pastOf' | 'entries'>): boolean =>
+  journal.pastOf(bootstrapStepId).memory?.['found'] !== undefined ||
+  journal.entries.some(
+    ({ record }) => 'step' in record && record.step === bootstrapStepId && record.origin !== undefined,
+  );
 
 /** The VIP and endpoint that are set, under the keys of `settingsOf`. */
 export const apiSettings = ({ vip, endpoint }: RackSpec['network']): Memory => ({
@@ -34,12 +37,12 @@ export async function recordFoundCluster(
       .map(({ name, class: of, mac }) => [`machines.${name}.chosen`, JSON.stringify({ class: of, mac })]),
   );
   await recordDone(journal, bootstrapStepId, { found: 'running', ...apiSettings(network), ...addresses, ...chosen });
-  await journal.append({ type: 'step.confirmed', step: 'secrets' });
+  await journal.append({ type: 'step.confirmed', step: 'secrets', isInferred: true });
 }
 
 async function recordDone(journal: Pick<Journal, 'append'>, step: string, memory: Memory): Promise<void> {
-  await journal.append({ type: 'step.started', step, memory });
-  await journal.append({ type: 'step.confirmed', step });
+  await journal.append({ type: 'step.started', step, memory, isInferred: true });
+  await journal.append({ type: 'step.confirmed', step, isInferred: true });
 }
 
 /** What `recordFoundCluster` recorded, under the keys of `settingsOf`. */

@@ -44,12 +44,13 @@ const replaced = (removed: readonly RemovedMachine[], by: string) =>
 export function removedFinder(journal: { readonly entries: readonly Entry[] }) {
   let known: readonly RemovedMachine[] = [];
   let seen = 0;
+  let lastSeen: Entry | undefined;
   return (macs: readonly string[]): RemovedMachine | undefined => {
     const { entries } = journal;
-    // Start over if the journal was compacted.
-    if (entries.length < seen) [known, seen] = [[], 0];
+    // Start over if the journal was compacted, or earlier entries were merged into it.
+    if (entries[seen - 1] !== lastSeen) [known, seen] = [[], 0];
     for (const entry of entries.slice(seen)) known = learn(known, entry);
-    seen = entries.length;
+    [seen, lastSeen] = [entries.length, entries.at(-1)];
     return known.findLast((one) => one.macs.some((mac) => macs.includes(mac)));
   };
 }

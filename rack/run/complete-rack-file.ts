@@ -4,12 +4,17 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Millis, millis, minutes, renderDuration, seconds } from '../../core/values/millis.ts';
 import { plural } from '../../core/values/plural.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
+import { accessFilesOf } from '../access/access-files.ts';
 import { selectorClasses } from '../file/classes/selector-classes.ts';
 import type { RackFile } from '../file/parse-rack-file.ts';
 import { selectClassMachines } from '../machines/matching/select-class-machines.ts';
 import { foundSettings } from '../memory/found-cluster.ts';
 import { rackMemory } from '../memory/rack-memory.ts';
 import { restoreClassMachines } from '../memory/restore-class-machines.ts';
+import { clusterSecrets } from '../memory/secrets/cluster-secrets.ts';
+import { mergeSharedEntries } from '../shared/shared-journal.ts';
+import { sharedKube } from '../shared/shared-kube.ts';
+import { stateStore } from '../shared/state-store.ts';
 import { openRack, type RackOptions, type RackPorts } from './open-rack.ts';
 
 const classUnfilled = defineFault<{ name: string; why: string }>('installer/class-unfilled', {
@@ -44,6 +49,11 @@ export async function completeRackFile(
   if (selectorClasses(rackFile.spec).length === 0) return rackFile;
   const path = `${stateDirectory}/journal.jsonl`;
   const journal = await Journal.open(path, { files, clock, readOnly: true, writer: options.writer });
+  // The selection may have been made on another computer.
+  const secrets = clusterSecrets({ ...options, ...ports, path: `${stateDirectory}/secrets.age` });
+  const accessFiles = accessFilesOf(rackFile.spec, options.directory);
+  const store = stateStore(sharedKube({ spec: rackFile.spec, secrets, accessFiles }, ports));
+  await mergeSharedEntries(journal, store);
   const recalled = restoreClassMachines(rackFile.spec, rackMemory(journal), {
     withRemoved: timeout === undefined,
     found: foundSettings(journal.entries),

@@ -49,8 +49,12 @@ import { type RackMemory, rackMemory } from '../memory/rack-memory.ts';
 import type { BucketCredentials } from '../memory/secrets/bucket-credentials.ts';
 import { type ClusterSecrets, clusterSecrets } from '../memory/secrets/cluster-secrets.ts';
 import { secretsLost } from '../memory/secrets/secrets-faults.ts';
+import type { SharedSecrets } from '../memory/secrets/shared-secrets.ts';
 import { type RackConsoles, rackConsoles } from '../power/rack-consoles.ts';
 import { rackPower } from '../power/rack-power.ts';
+import { sharedKube } from '../shared/shared-kube.ts';
+import { type StateStore, stateStore } from '../shared/state-store.ts';
+import { syncState } from '../shared/sync-state.ts';
 
 export interface RackPorts extends CachePorts {
   readonly network: Network;
@@ -81,6 +85,7 @@ export interface RackOptions {
   readonly identityPath: string;
   /** Stands in for the cluster secrets in a job that accepts that. */
   readonly talosconfig?: TalosconfigChoice | undefined;
+  readonly sharedSecrets?: SharedSecrets | undefined;
   /** Download cache, shared by all racks. */
   readonly cacheDirectory: string;
   /** Serves the bundles of this run to an air-gapped rack. */
@@ -148,6 +153,8 @@ export interface OpenRack {
   readonly claim: ClusterLock;
   /** Control requests from other terminals. */
   readonly orders: ControlWatch;
+  /** The state that all computers share in the cluster. */
+  readonly store: StateStore;
   /** The power control of a machine; `undefined` if it must be switched manually. */
   readonly power: (entry: MachineSpec) => Promise<MachinePower | undefined>;
   readonly consoles: RackConsoles;
@@ -166,28 +173,16 @@ export interface OpenRack {
 const pollEvery: Millis = seconds(2);
 
 /**
- * Opens a rack without contacting a machine. Faults: `core/journal-broken`, `installer/secrets-*`,
+ * Opens a rack and reads its shared state, without contacting Talos. Faults: `core/journal-broken`, `installer/secrets-*`,
  * `installer/identity-missing`, `talos/authority-not-begun`.
  */
 export async function openRack(options: RackOptions, ports: RackPorts): Promise<OpenRack> {
-  const {
-    rackFile,
-    directory,
-    stateDirectory,
-    identityPath,
-    emit,
-    pause,
-    stop,
-    readOnly,
-    writer,
-    leave = () => undefined,
-  } = options;
+  const { rackFile, directory, stateDirectory, emit, pause, stop, readOnly, writer, leave = () => undefined } = options;
   const { spec } = rackFile;
   const { clock, files } = ports;
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { files, clock, readOnly, writer });
   const memory = rackMemory(journal);
-  const { talosconfig } = options;
-  const secrets = clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, talosconfig, ...ports });
+  const secrets = clusterSecrets({ ...options, ...ports, path: `${stateDirectory}/secrets.age` });
   // This also fails now if the clock prevents issuing a client certificate. Otherwise every machine read would fail and
   // be retried.
   if ((await secrets.keys()) === undefined && memory.hasKeys()) throw secretsLost({ path: secrets.path });
@@ -224,8 +219,10 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   const cluster = readCache.cluster(
     clusterAccess({ spec, secrets, accessFiles, files: readCache.files(files), fallback, pool }),
   );
-  const requests = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
+  const store = stateStore(sharedKube({ spec, secrets, accessFiles }, ports));
+  const sync = await syncState({ ...options, store, journal, run }, ports);
+  const requests = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const { name = 'unknown host', processes } = ports.host;
   const claim = clusterLock({
     kube: cluster.kube,
@@ -267,8 +264,9 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     readCache,
     accessFiles,
     cluster,
-    claim,
-    orders: requests,
+    claim: sync.guard(claim),
+    orders: sync.refresh(requests),
+    store,
     consoles,
     async power(entry) {
       const seen = resolveMachine(entry, spec, watch.rack());
@@ -289,6 +287,7 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
     // The inventory holds only hints, so a failed flush does not change the outcome of the run.
     async close() {
       const kept = inventory.flush().catch(() => undefined);
+      await sync.close();
       await Promise.all([kept, claim.release(), requests.close(), consoles.close(), media.close()]);
       pool.close();
     },

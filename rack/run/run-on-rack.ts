@@ -1,8 +1,10 @@
+import type { Emit } from '../../core/event.ts';
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { requireRole, rolesFor } from '../access/require-role.ts';
 import { servesInstalledMachines } from '../boots/boot-server-switch.ts';
+import { RunPublisher } from '../shared/publish-run.ts';
 import { completeRackFile } from './complete-rack-file.ts';
 import { detectCluster } from './detect-cluster.ts';
 import { detectVolumes } from './detect-volumes.ts';
@@ -40,42 +42,55 @@ export async function runOnRack<Options extends RackOptions>(
   jobOf: (options: Options) => RackJob,
   chooseWithin?: Millis,
 ): Promise<ExitCode> {
+  const { command, stateDirectory } = options;
+  const machines = options.rackFile.spec.machines.map(({ name, role }) => ({ name, role }));
+  const started = { type: 'run.started', command, rack: options.rackFile.spec.name, machines } as const;
+  const publisher = new RunPublisher(started, stateDirectory, ports);
+  const emit: Emit = (event) => {
+    options.emit(event);
+    publisher.note(event);
+  };
   const work = async (): Promise<RunOutcome> => {
     const rackFile = await completeRackFile(options, ports, chooseWithin);
     if (rackFile === 'interrupted') return { kind: 'interrupted' };
-    const complete = { ...options, rackFile };
-    return workOn(complete, ports, jobOf(complete));
+    const complete = { ...options, rackFile, emit };
+    return workOn(complete, ports, jobOf(complete), publisher);
   };
   const last = await work().then(
     (outcome) => describeOutcome(outcome, options.resumeCommand),
     (thrown: unknown) => describeStop(faultFrom(thrown)),
   );
-  options.emit(last);
+  emit(last);
+  await publisher.close();
   return last.exitCode;
 }
 
-async function workOn(options: RackOptions, ports: RackPorts, job: RackJob): Promise<RunOutcome> {
+async function workOn(
+  options: RackOptions,
+  ports: RackPorts,
+  job: RackJob,
+  publisher: RunPublisher,
+): Promise<RunOutcome> {
   const { steps, work, isFixed, servesBoots } = job;
   const rack = await openRack(job.acceptsTalosconfig ? options : { ...options, talosconfig: undefined }, ports);
-  if (rack.secrets.login() !== undefined) {
-    const need = { rack: options.rackFile.spec.name, purpose: 'This operation', roles: rolesFor.admin };
-    await requireRole(rack.secrets, need).catch(async (thrown: unknown) => {
-      await rack.close();
-      throw thrown;
-    });
-  }
-  await detectCluster(rack);
-  if (job.readsVolumes) await detectVolumes(rack);
-  await startRun(rack, await steps(rack), isFixed);
-  const boots = servesBoots === 'always' || options.discoverFor !== undefined;
-  const leave = await rack.serve({ boots });
+  publisher.connect({ store: rack.store, id: rack.run, hasCluster: rack.memory.hasCluster });
+  let leave: (() => Promise<void>) | undefined;
   try {
+    if (rack.secrets.login() !== undefined) {
+      const need = { rack: options.rackFile.spec.name, purpose: 'This operation', roles: rolesFor.admin };
+      await requireRole(rack.secrets, need);
+    }
+    await detectCluster(rack);
+    if (job.readsVolumes) await detectVolumes(rack);
+    await startRun(rack, await steps(rack), isFixed);
+    const boots = servesBoots === 'always' || options.discoverFor !== undefined;
+    leave = await rack.serve({ boots });
     if (!boots && servesBoots !== 'never') await serveInstalledMachines(rack);
     const outcome = await work(rack);
     await rack.journal.append({ type: 'run.ended', outcome: outcome.kind });
     return outcome;
   } finally {
-    await leave();
+    await leave?.();
     await rack.close();
   }
 }

@@ -39,7 +39,7 @@ export async function startRun(
   const name = rackFile.spec.name;
   const other = journal.entries
     .map(({ record }) => record)
-    .find((record) => record.type === 'run.started' && record.rack !== name);
+    .find((record) => record.type === 'run.started' && record.origin === undefined && record.rack !== name);
   if (other?.type === 'run.started') throw otherRack({ rack: name, other: other.rack });
   checkSettings(rackFile.spec, memory, isFixed);
   ensureOverridable(withHooks(plan, rack), gateOverrides);

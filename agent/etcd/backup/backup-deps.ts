@@ -11,9 +11,15 @@ import type { CallMember } from './rank-snapshot-sources.ts';
 /** The rack's default backup directory. */
 export const backupDirectoryIn = (stateDirectory: string): string => join(stateDirectory, 'backups');
 
+/** The part of an open rack that a backup needs. */
+export interface BackupRack extends Pick<OpenRack, 'ports' | 'secrets'> {
+  readonly options: Pick<OpenRack['options'], 'rackFile' | 'stateDirectory' | 'identityPath' | 'bucketLogin' | 'emit'>;
+  readonly cluster: Pick<OpenRack['cluster'], 'talos'>;
+}
+
 /** Builds the dependencies of the pre-operation backup step. `avoid` lists machines known to be unreachable. */
 export function backupDeps(
-  rack: OpenRack,
+  rack: BackupRack,
   avoid: readonly string[] = [],
 ): Omit<BackupStepOptions, 'after' | 'take'> & { readonly take: (signal: AbortSignal) => Promise<EtcdBackup> } {
   const { options, ports, cluster } = rack;

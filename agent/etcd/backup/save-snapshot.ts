@@ -9,7 +9,7 @@ import { type BackupPorts, verifyBackup } from './verify-backup.ts';
 
 export interface SnapshotDestination {
   readonly spec: RackSpec;
-  /** The rack's age identities. The first is used for encryption. */
+  /** The rack's age identities. The backup is encrypted to the first, and to the rack file's recipients. */
   readonly identities: readonly [string, ...string[]];
   /** Must already exist. */
   readonly folder: string;
@@ -27,8 +27,8 @@ export async function saveSnapshot(
 ): Promise<EtcdSnapshot & { readonly path: string }> {
   const { largeFiles, clock } = ports;
   const names = await largeFiles.list(folder);
-  // Names have one-second resolution: wait if this second's name is taken.
-  while (names.includes(backupNameOf(spec.name, clock.now()))) {
+  // Names have one-second resolution: wait if this second's name is taken, even by a backup in progress.
+  while (names.some((name) => name.startsWith(backupNameOf(spec.name, clock.now())))) {
     await clock.sleep(seconds(1), signal);
     signal.throwIfAborted();
   }
@@ -38,7 +38,8 @@ export async function saveSnapshot(
   try {
     const file = await largeFiles.append(draft, 0o600);
     try {
-      for await (const piece of encryptStream(pieces, identities[0])) await file.write(piece);
+      for await (const piece of encryptStream(pieces, [identities[0], ...(spec.secrets?.recipients ?? [])]))
+        await file.write(piece);
     } finally {
       await file.close();
     }

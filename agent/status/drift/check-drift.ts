@@ -15,6 +15,9 @@ import { queryEach } from '../../../rack/machines/query-each.ts';
 import { type RackMemory, rackMemory } from '../../../rack/memory/rack-memory.ts';
 import type { ClusterSecrets } from '../../../rack/memory/secrets/cluster-secrets.ts';
 import { noSecrets } from '../../../rack/memory/secrets/secrets-faults.ts';
+import { mergeSharedEntries } from '../../../rack/shared/shared-journal.ts';
+import { sharedKube } from '../../../rack/shared/shared-kube.ts';
+import { stateStore } from '../../../rack/shared/state-store.ts';
 import type { TalosClient, TalosSecrets } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { type MachineDifferences, requiredAction } from './difference.ts';
@@ -45,6 +48,7 @@ export async function checkDrift(
   const keys = await secrets.keys();
   if (keys === undefined) throw noSecrets({ rack: spec.name, path: secrets.path });
   const journal = await Journal.open(`${stateDirectory}/journal.jsonl`, { ...ports, readOnly: true });
+  await mergeSharedEntries(journal, stateStore(sharedKube({ spec, secrets }, ports)));
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
   const pool = rackPool(spec, secrets);

@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import type { ExitCode } from '../../../core/fault.ts';
+import { type ExitCode, Fault } from '../../../core/fault.ts';
 import { accessFilesOf, type CertificateReport, checkCertificates, noSecrets } from '../../../rack/index.ts';
 import { printable, renderFault } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
@@ -9,6 +9,7 @@ import { identityPathOf, stateDirectoryOf } from '../../session/paths/state-path
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
+import { loadRack } from '../../session/rack/load-rack.ts';
 import type { World } from '../../session/world.ts';
 
 export interface CertsFlags {
@@ -23,7 +24,13 @@ export const listCerts = (rackPath: string, flags: CertsFlags, world: World): Pr
     const { env, workingDirectory } = world;
     const accessFiles = accessFilesOf({ name }, dirname(resolve(workingDirectory, rackPath)));
     const stateDirectory = resolve(workingDirectory, flags.state ?? stateDirectoryOf(name, env));
-    const secrets = secretsAt({ stateDirectory, identityPath: identityPathOf(env) }, world);
+    // Certificates can be listed while other keys of the rack file are invalid.
+    const place = await loadRack(rackPath, flags, world).catch((thrown: unknown) => {
+      if (thrown instanceof Fault && thrown.code === 'installer/other-cluster') throw thrown;
+      return undefined;
+    });
+    const { sharedSecrets } = place ?? {};
+    const secrets = secretsAt({ stateDirectory, identityPath: identityPathOf(env), sharedSecrets }, world);
     const job = { secrets, accessFiles, warnDays: flags.warnDays };
     const report = await checkCertificates(job, world);
     // An empty report does not mean that the certificates are valid.

@@ -2,6 +2,7 @@ import { backupDirectoryIn, fetchBackup, rackBucket } from '../../../agent/index
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import { readIdentities } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
+import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { plainStyleOf, printLines } from '../../session/printing/print-lines.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
@@ -20,7 +21,8 @@ export const fetchNewest = (rackPath: string, flags: { readonly state?: string }
   reportFaults(world, async () => {
     const place = await loadRack(rackPath, flags, world);
     const { spec } = place.rackFile;
-    const bucket = await rackBucket({ ...place, spec }, world);
+    const clusterId = spec.backups?.bucket && (await secretsAt(place, world).read())?.clusterId;
+    const bucket = await rackBucket({ ...place, spec, clusterId }, world);
     if (bucket === undefined) throw noBucket({ rack: spec.name });
     const folder = backupDirectoryIn(place.stateDirectory);
     await world.files.makeDirectory(folder, 0o700);

@@ -5,6 +5,7 @@ import { readIdentities } from '../../../rack/index.ts';
 import { printable, renderFault } from '../../../ui/index.ts';
 import type { ListOutput } from '../../session/parse-options.ts';
 import { backupFolderOf } from '../../session/paths/backup-folder.ts';
+import { secretsAt } from '../../session/paths/secrets-at.ts';
 import { memberNames } from '../../session/printing/member-names.ts';
 import { plainStyleOf } from '../../session/printing/print-lines.ts';
 import { type Listing, printListing } from '../../session/printing/print-listing.ts';
@@ -41,7 +42,8 @@ async function listBucketCopies(place: LoadedRack, world: World) {
   const interrupt = new AbortController();
   const removeHandler = world.onInterrupt(() => interrupt.abort());
   try {
-    const bucket = await rackBucket({ ...place, spec }, world);
+    const clusterId = spec.backups?.bucket && (await secretsAt(place, world).read())?.clusterId;
+    const bucket = await rackBucket({ ...place, spec, clusterId }, world);
     return bucket === undefined ? [] : await listBucketBackups(spec.name, bucket, interrupt.signal);
   } catch (thrown) {
     const fault = faultFrom(thrown);

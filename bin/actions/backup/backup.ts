@@ -1,6 +1,8 @@
+import { claimFolder } from '../../../agent/etcd/backup/backup-owner.ts';
 import { createBackupKey } from '../../../agent/etcd/backup/create-backup-key.ts';
 import { backUpEtcd, backupDirectoryIn, type EtcdBackup, rackBucket, uploadAndPrune } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { readClusterId } from '../../../rack/access/cluster-id.ts';
 import { requireRole, rolesFor } from '../../../rack/access/require-role.ts';
 import { accessFilesOf, clusterAccess, identityMissing, readIdentities } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
@@ -41,6 +43,9 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
     const interrupt = new AbortController();
     const removeHandler = world.onInterrupt(() => interrupt.abort());
     try {
+      const clusterId = await readClusterId(spec, secrets, callMember);
+      if (flags.to !== undefined && clusterId !== undefined)
+        await claimFolder(folder, { rack: spec.name, clusterId }, world.files);
       const backup = await backUpEtcd({ spec, callMember, identities, folder, signal: interrupt.signal }, world);
       printLines(world, [backup.path]);
       printNotice(world, describe(backup));
@@ -49,7 +54,7 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
         {
           ...{ rack: spec.name, backup, folder, signal: interrupt.signal },
           keep: retentionFromFlags(flags) ?? (flags.to === undefined ? fromFile : {}),
-          openBucket: () => rackBucket({ ...place, spec }, world),
+          openBucket: () => rackBucket({ ...place, spec, clusterId }, world),
           ...{ bucketRetention: fromFile, stateDirectory: place.stateDirectory },
           report: (what, path) => printNotice(world, what === 'copied' ? `uploaded to ${path}` : `removed ${path}`),
         },

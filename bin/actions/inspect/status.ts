@@ -13,6 +13,7 @@ import { reportFaults } from '../../session/printing/report-faults.ts';
 import { showProgress } from '../../session/printing/show-progress.ts';
 import { watchList } from '../../session/printing/watch-list.ts';
 import { loadCluster } from '../../session/rack/load-cluster.ts';
+import type { LoadedRack } from '../../session/rack/load-rack.ts';
 import { activeRunPid } from '../../session/rack/lock-rack.ts';
 import type { World } from '../../session/world.ts';
 
@@ -41,7 +42,10 @@ export const status = (rackPath: string, flags: StatusFlags, world: World): Prom
 
 /** Builds the input of `checkStatus`, including the paths as typed for use in suggested commands. */
 export async function statusJob(rackPath: string, flags: Pick<StatusFlags, 'state'>, world: World) {
-  const place = await loadCluster(rackPath, flags, world);
+  return statusJobOf(await loadCluster(rackPath, flags, world), rackPath, flags, world);
+}
+
+export function statusJobOf(place: LoadedRack, rackPath: string, flags: Pick<StatusFlags, 'state'>, world: World) {
   const { spec } = place.rackFile;
   const typed = accessFilesOf(spec, dirname(rackPath));
   return {

@@ -1,13 +1,16 @@
 import type { StampedEvent } from '../../../core/event.ts';
 import type { ExitCode } from '../../../core/fault.ts';
+import { withoutSharedState } from '../../../rack/shared/state-store.ts';
 import { chooseRenderer, createRenderer } from '../../../ui/index.ts';
 import type { RackFacts } from '../../../ui/pages/index.ts';
 import { handleInterrupts } from '../../session/handle-interrupts.ts';
 import { isInteractiveTerminal } from '../../session/is-interactive-terminal.ts';
 import { followEvents } from '../../session/printing/follow-events.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
+import { findRemoteEvents } from '../../session/printing/remote-events.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { type LoadedRack, loadRack } from '../../session/rack/load-rack.ts';
+import { sharedStoreOf } from '../../session/rack/shared-store.ts';
 import { eventLogPath } from '../../session/record-events.ts';
 import type { World } from '../../session/world.ts';
 
@@ -18,7 +21,7 @@ export interface WatchFlags {
 }
 
 /**
- * Shows the active run, or the last one. On a terminal it opens the TUI's run page until the user quits; otherwise it
+ * Shows the active run or the last one, from any computer. On a terminal it opens the TUI's run page until the user quits; otherwise it
  * prints the run's output until the run ends. It is read-only, takes no lock and cannot change a machine. Exits with
  * the run's exit code, or 130 if interrupted first.
  */
@@ -54,7 +57,8 @@ export function exitCodeOf({ run, isRackBusy }: Pick<RackFacts, 'run' | 'isRackB
   return run.command === '' ? 0 : 1;
 }
 
-async function follow({ rackFile, stateDirectory }: LoadedRack, flags: WatchFlags, world: World): Promise<ExitCode> {
+async function follow(place: LoadedRack, flags: WatchFlags, world: World): Promise<ExitCode> {
+  const { rackFile, stateDirectory } = place;
   const { clock, env, files, out, err, input } = world;
   const choice = chooseRenderer({ isTty: out.isTTY === true, output: flags.output, noTui: !flags.tui, env });
   const renderer = createRenderer({ ...choice, out, err, input, clock, isVerbose: world.talk.verbose === true });
@@ -64,7 +68,9 @@ async function follow({ rackFile, stateDirectory }: LoadedRack, flags: WatchFlag
   try {
     const isAlive = async () => (await world.writerOf(stateDirectory)) !== undefined;
     const log = eventLogPath(stateDirectory);
-    for await (const event of followEvents({ path: log, files, clock, isAlive, signal: interrupts.pause })) {
+    const signal = interrupts.pause;
+    const remote = await findRemoteEvents(sharedStoreOf(place, world), stateDirectory, world).catch(withoutSharedState);
+    for await (const event of remote?.follow(signal) ?? followEvents({ path: log, files, clock, isAlive, signal })) {
       if (event.type === 'run.started') command = event.command;
       last = event;
       renderer.show(event);

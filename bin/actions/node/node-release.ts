@@ -1,7 +1,10 @@
 import type { ExitCode } from '../../../core/fault.ts';
 import { describeRemoval, ensureMachine, rackMemory } from '../../../rack/index.ts';
+import { SharedJournal } from '../../../rack/shared/shared-journal.ts';
+import { withoutSharedState } from '../../../rack/shared/state-store.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
+import { sharedStoreOf } from '../../session/rack/shared-store.ts';
 import { withJournal } from '../../session/rack/with-journal.ts';
 import type { World } from '../../session/world.ts';
 
@@ -13,8 +16,11 @@ export interface ReleaseFlags {
 
 export const nodeRelease = (path: string, machine: string, flags: ReleaseFlags, world: World) =>
   reportFaults(world, async (): Promise<ExitCode> => {
-    const { rackFile, stateDirectory } = await loadRack(path, flags, world);
+    const place = await loadRack(path, flags, world);
+    const { rackFile, stateDirectory } = place;
     return withJournal<ExitCode>({ stateDirectory }, world, async (journal) => {
+      const shared = new SharedJournal(journal, sharedStoreOf(place, world));
+      const isShared = await shared.pull().then(() => true, withoutSharedState);
       const memory = rackMemory(journal);
       const removed = () => memory.removedMachines().filter(({ name }) => name === machine);
       const macs = memory.decideRelease(machine, flags.mac);
@@ -23,6 +29,8 @@ export const nodeRelease = (path: string, machine: string, flags: ReleaseFlags, 
       if (macs === undefined) world.out.write(`${machine} is not held; nothing was changed.\n`);
       else {
         await memory.release(machine, flags.reason, macs);
+        // Otherwise the next run publishes it.
+        if (isShared) await shared.push().catch(withoutSharedState);
         const which = macs.length === 0 ? machine : `${machine} (${macs.join(', ')})`;
         world.out.write(`Released ${which}; it can boot from the network again.\n`);
       }

@@ -12,7 +12,7 @@ import { withPlanOptions } from '../node/node-command.ts';
  */
 export const addSecretsCommand: AddCommand = (program, cli) => {
   const { world, end } = cli;
-  const secrets = program.command('secrets').description('Import, export and rotate cluster secrets');
+  const secrets = program.command('secrets').description('Import, export, share and rotate cluster secrets');
   const state = ['--state <directory>', 'state directory (journal and encrypted secrets)'] as const;
   secrets
     .command('import')
@@ -35,6 +35,22 @@ export const addSecretsCommand: AddCommand = (program, cli) => {
       const [file, rackPath] = await fileAndRackFile(first, second, world);
       const { exportSecretsFile } = await import('../../actions/access/secrets.ts');
       end(await exportSecretsFile(rackPath, file, flags, world));
+    });
+  secrets
+    .command('public-key')
+    .description('Print your age public key for secrets.recipients; generates your identity if there is none')
+    .action(async () => {
+      const { printPublicKey } = await import('../../actions/access/rekey.ts');
+      end(await printPublicKey(world));
+    });
+  secrets
+    .command('rekey')
+    .description('Encrypt the cluster secrets and the local backups to the recipients in the rack file')
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
+    .option(...state)
+    .action(async (path: string, flags: SecretsFlags) => {
+      const { rekey } = await import('../../actions/access/rekey.ts');
+      end(await rekey(path, flags, world));
     });
   withPlanOptions(secrets.command('rotate'))
     .description('Rotate a CA of a running cluster; all certificates issued by the old CA stop working')

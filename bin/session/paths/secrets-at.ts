@@ -4,7 +4,6 @@ import type { World } from '../world.ts';
 
 /** Opens the rack's encrypted cluster secrets. */
 export const secretsAt = (
-  { stateDirectory, identityPath, talosconfig }: Pick<LoadedRack, 'stateDirectory' | 'identityPath' | 'talosconfig'>,
+  place: Pick<LoadedRack, 'stateDirectory' | 'identityPath'> & Partial<LoadedRack>,
   { files, clock, random }: World,
-): ClusterSecrets =>
-  clusterSecrets({ path: `${stateDirectory}/secrets.age`, identityPath, talosconfig, files, clock, random });
+): ClusterSecrets => clusterSecrets({ ...place, path: `${place.stateDirectory}/secrets.age`, files, clock, random });

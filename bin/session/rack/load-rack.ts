@@ -1,4 +1,4 @@
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import type { PowerLogin } from '../../../pxe/index.ts';
 import type { TalosconfigChoice } from '../../../rack/access/read-talosconfig.ts';
 import {
@@ -10,7 +10,8 @@ import {
   readSourceText,
   withClassMachines,
 } from '../../../rack/index.ts';
-import { ensureSameCluster } from '../../../rack/memory/ensure-same-cluster.ts';
+import { ensureSameCluster, recordCluster } from '../../../rack/memory/ensure-same-cluster.ts';
+import { type SharedSecrets, sharedSecretsOf } from '../../../rack/memory/secrets/shared-secrets.ts';
 import { assetCacheOf } from '../paths/cache-paths.ts';
 import { ensureStateFormat } from '../paths/state-format.ts';
 import { ensureStateNotInRootHome } from '../paths/state-in-root-home.ts';
@@ -28,6 +29,7 @@ export interface LoadedRack {
   readonly stateDirectory: string;
   readonly identityPath: string;
   readonly talosconfig?: TalosconfigChoice;
+  readonly sharedSecrets?: SharedSecrets | undefined;
   /** The image cache shared by all racks. */
   readonly cacheDirectory: string;
   /** BMC credentials from the environment. */
@@ -68,7 +70,7 @@ export async function loadRack(
   const stateDirectory = resolve(workingDirectory, flags.state ?? stateDirectoryOf(rackFile.spec.name, env));
   if (flags.needsState !== false) {
     await ensureStateFormat(stateDirectory, files);
-    await ensureSameCluster(rackFile.spec, stateDirectory, files);
+    await ensureSameCluster(rackFile.spec, { rackFile: file, stateDirectory }, files);
   }
   const user = env['RACKWRIGHT_BMC_USER'];
   const password = env['RACKWRIGHT_BMC_PASSWORD'];
@@ -84,6 +86,7 @@ export async function loadRack(
     directory,
     stateDirectory,
     identityPath: identityPathOf(env),
+    sharedSecrets: sharedSecretsOf(rackFile.spec, directory),
     cacheDirectory: assetCacheOf(env),
   };
 }
@@ -96,3 +99,7 @@ export async function readRackName(
   const text = await files.readText(resolve(workingDirectory, path));
   return text === undefined ? undefined : parseRackName(text);
 }
+
+/** Binds the state directory to this rack. Call it after a command that may have stored the first secrets there. */
+export const bindState = ({ rackFile, directory, stateDirectory }: LoadedRack, files: World['files']): Promise<void> =>
+  recordCluster(rackFile.spec, { rackFile: resolve(directory, basename(rackFile.file)), stateDirectory }, files);

@@ -5,7 +5,14 @@ import type { PlanView } from '../../../core/plan/plan-view.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { safeJson } from '../../../core/values/safe-json.ts';
 import { addressesToScan, type RackFile, type RackOptions, withFingerprints } from '../../../rack/index.ts';
-import { type Answer, type ConfirmOptions, chooseRenderer, createMetrics, createRenderer } from '../../../ui/index.ts';
+import {
+  type Answer,
+  type ConfirmOptions,
+  chooseRenderer,
+  createMetrics,
+  createRenderer,
+  type Metrics,
+} from '../../../ui/index.ts';
 import { handleInterrupts } from '../handle-interrupts.ts';
 import { renderCause } from '../printing/render-cause.ts';
 import { type EventLog, recordEvents } from '../record-events.ts';
@@ -13,7 +20,7 @@ import { serveMetrics } from '../serve-metrics.ts';
 import type { World } from '../world.ts';
 import type { BundleFlags } from './bundle-option.ts';
 import { loadCluster } from './load-cluster.ts';
-import type { LoadedRack } from './load-rack.ts';
+import { bindState, type LoadedRack } from './load-rack.ts';
 import { lockAsAgent, lockRack } from './lock-rack.ts';
 import type { FingerprintFlags, SearchFlags, ServeFlags } from './rack-flags.ts';
 
@@ -49,6 +56,8 @@ export interface RackCommand {
   readonly isAgent?: true;
   /** With `--bundle`, the command adds `airGap` to a rack file that lacks it. */
   readonly addsAirGap?: true;
+  /** Metrics that outlive the command. */
+  readonly metrics?: Metrics;
 }
 
 /** Prompts the operator to approve a plan that has been shown. */
@@ -59,7 +68,7 @@ export type ApprovalPrompt = (plan: PlanView, options: ConfirmOptions) => Promis
  * renderer, and maps Ctrl-C to graceful interrupts.
  */
 export async function runRackCommand(
-  { path: given, flags, command, readOnly, isAgent, addsAirGap }: RackCommand,
+  { path: given, flags, command, readOnly, isAgent, addsAirGap, metrics = createMetrics() }: RackCommand,
   world: World,
   run: (options: RackOptions, prompt: ApprovalPrompt) => Promise<ExitCode>,
 ): Promise<ExitCode> {
@@ -68,7 +77,6 @@ export async function runRackCommand(
   const choice = chooseRenderer({ isTty: out.isTTY === true, output: flags.output, noTui: isPlain, env });
   const onInterrupt = choice.kind === 'screen' && input.isTTY === true ? await world.interruptKey() : undefined;
   const renderer = createRenderer({ ...choice, out, err, input, clock, onInterrupt, isVerbose: talk.verbose === true });
-  const metrics = createMetrics();
   const inFlight = new Set<string>();
   const early: StampedEvent[] = [];
   let log: EventLog | undefined;
@@ -100,7 +108,7 @@ export async function runRackCommand(
     await files.makeDirectory(stateDirectory, 0o700);
     await files.makeDirectory(dirname(identityPath), 0o700);
     const lock = await (isAgent ? lockAsAgent : lockRack)(stateDirectory, world);
-    held.push(lock);
+    held.push({ release: () => bindState(place, files) }, lock);
     if (flags.metrics !== undefined) {
       const listener = await serveMetrics(metrics, flags.metrics, world.network);
       held.push({ release: () => listener.close() });

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import type { World } from '../world.ts';
-import type { LoadedRack } from './load-rack.ts';
+import { bindState, type LoadedRack } from './load-rack.ts';
 import { lockRack } from './lock-rack.ts';
 
 /** Calls `store` to store an encrypted secret while holding the rack lock, and prints the file's path. */
@@ -10,6 +10,7 @@ export async function storeRackSecret(place: LoadedRack, world: World, store: ()
   const lock = await lockRack(place.stateDirectory, world);
   try {
     world.out.write(`${await store()}\n`);
+    await bindState(place, world.files);
   } finally {
     await lock.release();
   }

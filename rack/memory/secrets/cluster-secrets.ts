@@ -11,7 +11,8 @@ import { isExplicit, type TalosconfigChoice, talosconfigReader } from '../../acc
 import { ensureIdentity, readIdentities, readPrivate } from './age-identities.ts';
 import { type CaRotation, trustingBoth } from './ca-rotation.ts';
 import { certificateList, certificatesOf, type EncryptedSecrets } from './certificate-list.ts';
-import { identityMissing } from './secrets-faults.ts';
+import { identityMissing, secretsDiffer } from './secrets-faults.ts';
+import { recipientsFor, type SharedSecrets } from './shared-secrets.ts';
 
 /**
  * The secrets of one cluster: encrypted on disk and decrypted only in memory. Reading them does not load the code that
@@ -47,8 +48,9 @@ export interface ClusterSecrets {
 }
 
 export interface ClusterSecretsOptions {
-  /** The encrypted file. */
+  /** The encrypted file in the state directory. */
   readonly path: string;
+  readonly sharedSecrets?: SharedSecrets | undefined;
   /** The age key file, in the format of SOPS and age-keygen. It is created if missing. */
   readonly identityPath: string;
   /** Used for `keys` if the operator asked for it, or if there are no secrets. */
@@ -67,13 +69,32 @@ export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
   let keys: Promise<TalosKeys> | undefined;
   const list = certificateList(dirname(path), { files, clock });
 
-  const rotationPath = `${dirname(path)}/rotation.age`;
+  const { sharedSecrets } = options;
+  const ownFiles = { secrets: path, rotation: `${dirname(path)}/rotation.age` };
+  const sharedFiles =
+    sharedSecrets?.path === undefined
+      ? undefined
+      : { secrets: sharedSecrets.path, rotation: sharedSecrets.path.replace(/(\.age)?$/, '.rotation.age') };
 
-  const readEncryptedFile = async (file = path): Promise<EncryptedSecrets | undefined> => {
-    const encrypted = await readPrivate(file, files);
+  /** The files in the state directory serve until the shared ones exist. Git does not keep file modes. */
+  const readEncryptedFile = async (kind: keyof typeof ownFiles = 'secrets'): Promise<EncryptedSecrets | undefined> => {
+    const isShared = sharedFiles !== undefined && (await files.mode(sharedFiles.secrets)) !== undefined;
+    const encrypted = await (isShared ? files.readText(sharedFiles[kind]) : readPrivate(ownFiles[kind], files));
     if (encrypted === undefined) return undefined;
     const identities = await readIdentities(identityPath, files);
-    if (identities.length === 0) throw identityMissing({ path, identityPath });
+    if (identities.length === 0) throw identityMissing({ path: isShared ? sharedFiles.secrets : path, identityPath });
+    return { sealed: encrypted, identities };
+  };
+
+  /** Also replaces a copy in the state directory, which would otherwise keep the old keys and recipients. */
+  const writeEncryptedFile = async (kind: keyof typeof ownFiles, text: string): Promise<EncryptedSecrets> => {
+    const { encryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
+    await ensureIdentity(path, identityPath, files);
+    const identities = await readIdentities(identityPath, files);
+    const encrypted = text === '' ? '' : await encryptSecrets(text, await recipientsFor(identities, sharedSecrets));
+    if (sharedFiles !== undefined) await files.writeAtomically(sharedFiles[kind], encrypted, 0o600);
+    if (sharedFiles === undefined || (await files.mode(path)) !== undefined)
+      await files.writeAtomically(ownFiles[kind], encrypted, 0o600);
     return { sealed: encrypted, identities };
   };
 
@@ -81,6 +102,12 @@ export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
     const { decryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
     const { parseSecretsFile } = await import('../../../talos/keys/secrets/secrets-file.ts');
     const secrets = parseSecretsFile(await decryptSecrets(encrypted, identities.join('\n')));
+    const own = sharedFiles && (await files.readText(path));
+    if (sharedFiles !== undefined && own !== undefined && own !== encrypted) {
+      const text = await decryptSecrets(own, identities.join('\n')).catch(() => undefined);
+      if (text !== undefined && parseSecretsFile(text).clusterId !== secrets.clusterId)
+        throw secretsDiffer({ shared: sharedFiles.secrets, own: path });
+    }
     checkSecrets(secrets, clock);
     decrypted = secrets;
     return secrets;
@@ -94,25 +121,21 @@ export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
 
   const encryptAndSave = async (secrets: TalosSecrets) => {
     checkSecrets(secrets, clock);
-    const { encryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
     const { renderSecretsFile } = await import('../../../talos/keys/secrets/secrets-file.ts');
-    const identity = await ensureIdentity(path, identityPath, files);
-    const identities = await readIdentities(identityPath, files);
-    const encrypted = await encryptSecrets(renderSecretsFile(secrets), identity);
-    await files.writeAtomically(path, encrypted, 0o600);
+    const written = await writeEncryptedFile('secrets', renderSecretsFile(secrets));
     [decrypted, keys] = [undefined, undefined];
-    await list.keep(certificatesOf(secrets), { sealed: encrypted, identities });
+    await list.keep(certificatesOf(secrets), written);
   };
 
   const rotation = async () => {
-    const found = await readEncryptedFile(rotationPath);
+    const found = await readEncryptedFile('rotation');
     if (found === undefined || found.sealed === '') return undefined;
     const { decryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
     return JSON.parse(await decryptSecrets(found.sealed, found.identities.join('\n'))) as CaRotation;
   };
 
   return {
-    path,
+    path: sharedFiles?.secrets ?? path,
     read,
     async certificates() {
       if (decrypted !== undefined) return certificatesOf(decrypted);
@@ -131,13 +154,7 @@ export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
     encryptAndSave,
     rotation,
     async saveRotation(next) {
-      const { encryptSecrets } = await import('../../../talos/keys/secrets/encrypt-secrets.ts');
-      const identity = await ensureIdentity(path, identityPath, files);
-      await files.writeAtomically(
-        rotationPath,
-        next === undefined ? '' : await encryptSecrets(JSON.stringify(next), identity),
-        0o600,
-      );
+      await writeEncryptedFile('rotation', next === undefined ? '' : JSON.stringify(next));
       keys = undefined;
     },
     login: () => login,

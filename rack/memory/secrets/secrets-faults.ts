@@ -33,3 +33,11 @@ export const noSecrets = defineFault<{ rack: string; path: string }>('installer/
   remedy: () =>
     'Import the secrets of an existing cluster with rackwright secrets import, pass the right state directory with --state, or install the cluster with rackwright up. Commands that have the option also work with --talosconfig.',
 });
+
+export const secretsDiffer = defineFault<{ shared: string; own: string }>('rack/secrets-of-other-cluster', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ shared, own }) => `${shared} and ${own} hold the secrets of two different clusters`,
+  state: () => 'Nothing was started, and neither file was changed.',
+  remedy: () => 'Give this rack another name or its own state directory (--state), or correct secrets.file.',
+});

@@ -8,25 +8,48 @@ const decryptionFailed = defineFault('talos/secrets-locked', {
   remedy: () => 'Use the age identity that they were encrypted with, or restore both from a backup.',
 });
 
+const recipientInvalid = defineFault<{ recipient: string }>('talos/recipient-invalid', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ recipient }) => `${recipient} is not a valid age public key`,
+  state: () => 'Nothing was encrypted.',
+  remedy: () => 'Correct it in secrets.recipients. Its owner can print it with rackwright secrets public-key.',
+});
+
 /** Generates an age identity (`AGE-SECRET-KEY-…`), the private key that decrypts the secrets. */
 export const createAgeIdentity = (): Promise<string> => generateIdentity();
 
-/** Encrypts a text to the identity's own recipient, as armored age (age-encryption.org/v1). */
-export async function encryptSecrets(text: string, identity: string): Promise<string> {
-  return armor.encode(await (await encrypterTo(identity)).encrypt(text));
+/** The public key (`age1…`) of an identity. */
+export const ageRecipientOf = (identity: string): Promise<string> => identityToRecipient(identity);
+
+/** Who can decrypt: one identity, or a list of identities and public keys. */
+type Readers = string | readonly string[];
+
+/** Encrypts a text as armored age (age-encryption.org/v1). Fault `talos/recipient-invalid`. */
+export async function encryptSecrets(text: string, to: Readers): Promise<string> {
+  return armor.encode(await (await encrypterTo(to)).encrypt(text));
 }
 
 /** Like `encryptSecrets`, but streams binary age, for data too large for memory. Faults from `content` propagate. */
 export async function* encryptStream(
   content: AsyncIterable<Uint8Array>,
-  identity: string,
+  to: Readers,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  yield* await (await encrypterTo(identity)).encrypt(ReadableStream.from(content));
+  yield* await (await encrypterTo(to)).encrypt(ReadableStream.from(content));
 }
 
-async function encrypterTo(identity: string): Promise<Encrypter> {
+async function encrypterTo(to: Readers): Promise<Encrypter> {
   const encrypter = new Encrypter();
-  encrypter.addRecipient(await identityToRecipient(identity));
+  const recipients = await Promise.all(
+    [to].flat().map(async (one) => (one.startsWith('age1') ? one : ageRecipientOf(one))),
+  );
+  for (const recipient of new Set(recipients)) {
+    try {
+      encrypter.addRecipient(recipient);
+    } catch (cause) {
+      throw recipientInvalid({ recipient }, { cause });
+    }
+  }
   return encrypter;
 }
 

@@ -17,7 +17,10 @@ export const renumber = (text: string, from: number, to: number): string =>
 
 /** Moves a snapshot to another rack number. The journal's config digests and hash chain are computed again. */
 export function relocateSnapshot(snapshot: InstallSnapshot, number: number): InstallSnapshot {
-  const moved = { ...mapStrings(snapshot, (text) => renumber(text, snapshot.number, number)), number };
+  const moved = {
+    ...mapStrings(withoutSharedState(snapshot), (text) => renumber(text, snapshot.number, number)),
+    number,
+  };
   const hashes = new Map<string, string>();
   let prev = firstHash;
   const lines = (moved.files.get(journalPath)?.content ?? '').trimEnd().split('\n');
@@ -40,6 +43,20 @@ export function relocateSnapshot(snapshot: InstallSnapshot, number: number): Ins
     content: Buffer.from(entries.join('')).toString('latin1'),
   };
   return { ...rehashed, files: new Map(rehashed.files).set(journalPath, journal) };
+}
+
+/** The cluster's copy of the journal is compressed, so it cannot be renumbered. The next run publishes it again. */
+function withoutSharedState(snapshot: InstallSnapshot): InstallSnapshot {
+  const clusters = snapshot.rack.clusters.map(({ etcd, kubernetes }) => ({
+    etcd,
+    kubernetes: kubernetes && {
+      ...kubernetes,
+      objects: kubernetes.objects.filter(
+        ({ object }) => object.metadata.labels?.['rackwright.dev/state'] === undefined,
+      ),
+    },
+  }));
+  return { ...snapshot, rack: { ...snapshot.rack, clusters } };
 }
 
 function digestsOf({ rack }: InstallSnapshot, machine: string): Memory {

@@ -64,6 +64,8 @@ interface RunOptions {
   readonly onEvent?: (event: StampedEvent, interrupt: (signal?: 'SIGTERM') => void, kill: () => void) => void;
   /** The command's clock jumps by `hours` after this many journal records. */
   readonly leaps?: readonly { readonly after: number; readonly hours: number }[];
+  /** Further environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
   /** Omits `-o json`, for a command that emits no events. */
   readonly isPlain?: true;
 }
@@ -97,7 +99,7 @@ export async function startTestRack(options: {
    * - 89: upgrade-kubernetes
    * - 95 to 100: upgrade-rollback
    * - 101 to 129: faults
-   * - 130 to 173: the others (150: air-gap)
+   * - 130 to 173: the others (141 to 148: team and cluster-agent; 150: air-gap)
    * - 174 to 185: kill-matrix
    * - 186: status
    * - 187: named-address
@@ -178,7 +180,7 @@ export async function startTestRack(options: {
     folder,
     ports,
     up: (flags = ['--yes', '--confirm', 'demo'], more = {}) => testRack.run(['up', 'rack.yaml', ...flags], more),
-    async run(argv, { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain, host } = {}) {
+    async run(argv, { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain, host, env } = {}) {
       const kill = killAfter === undefined ? [] : ['--kill-after', String(killAfter)];
       if (countsOnlyNewRecords) kill.push('--news-only');
       if (fullAfter !== undefined) kill.push('--full-after', String(fullAfter));
@@ -189,7 +191,7 @@ export async function startTestRack(options: {
       const program = join(on.programFolder, 'simulated-rackwright.js');
       const child = spawn(launcher, [...launching, program, ...kill, ...leap, '--', ...argv, ...more], {
         cwd: on.folder,
-        env: { PATH: path, HOME: on.folder, NODE_COMPILE_CACHE: on.programFolder },
+        env: { PATH: path, HOME: on.folder, NODE_COMPILE_CACHE: on.programFolder, ...env },
         stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       });
       time.join(child);

@@ -105,7 +105,7 @@ describe('rackwright upgrade', () => {
         });
         expectExit(first, 'SIGKILL');
         await testRack.clock.sleep(minutes(2));
-        expectExit(await testRack.run(['upgrade', ...second, ...args]), 7, 'agent/upgrade-failed-elsewhere');
+        expectExit(await testRack.run(['upgrade', ...second, ...args]), 7, 'agent/fell-back');
         expect(upgrades()).toBe(1);
       },
       withFault('node-1', { kind: 'upgrade-panics', times: 1 }),

@@ -2,6 +2,7 @@ import { defineFault } from '../../../../core/fault.ts';
 import type { AwsCredentials, Files, FindAwsCredentials, OpenHttp } from '../../../../core/ports.ts';
 import type { RackSpec } from '../../../../core/rack-spec/rack-spec.ts';
 import { type BucketCredentials, readBucketCredentials } from '../../../../rack/memory/secrets/bucket-credentials.ts';
+import { ownedBucket } from '../backup-owner.ts';
 import type { Bucket } from './bucket.ts';
 
 const bucketLoginMissing = defineFault<{ endpoint: string; why?: string }>('agent/bucket-login-missing', {
@@ -14,7 +15,9 @@ const bucketLoginMissing = defineFault<{ endpoint: string; why?: string }>('agen
 });
 
 export interface BucketOptions {
-  readonly spec: Pick<RackSpec, 'backups'>;
+  readonly spec: Pick<RackSpec, 'name' | 'backups'>;
+  /** See `BackupOwner`. Without it, the bucket's owner is not checked. */
+  readonly clusterId: string | undefined;
   readonly stateDirectory: string;
   readonly identityPath: string;
   /** Credentials passed to this process. They take precedence over the stored ones. */
@@ -26,7 +29,7 @@ export interface BucketOptions {
  * `agent/bucket-login-missing`, and those of decrypting secrets.
  */
 export async function rackBucket(
-  { spec, bucketLogin, ...place }: BucketOptions,
+  { spec, bucketLogin, clusterId, ...place }: BucketOptions,
   ports: { readonly files: Files; readonly openHttp: OpenHttp; readonly findAwsCredentials?: FindAwsCredentials },
 ): Promise<Bucket | undefined> {
   const settings = spec.backups?.bucket;
@@ -41,5 +44,6 @@ export async function rackBucket(
       : { accessKeyId: login.keyId, secretAccessKey: login.secret };
   if (credentials === undefined) throw bucketLoginMissing({ endpoint: settings.endpoint });
   const { openBucket } = await import('./open-bucket.ts');
-  return openBucket(settings, credentials, ports.openHttp);
+  const bucket = openBucket(settings, credentials, ports.openHttp);
+  return clusterId === undefined ? bucket : ownedBucket(bucket, { rack: spec.name, clusterId });
 }

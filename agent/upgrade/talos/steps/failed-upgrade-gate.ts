@@ -13,11 +13,11 @@ const failedElsewhere = defineFault<{ name: string; why: string }>('agent/upgrad
   title: ({ name, why }) => `An upgrade of ${name} from another computer failed: ${why}`,
   state: () => 'The upgrade was not retried, and the remaining machines were not changed.',
   remedy: ({ name }) =>
-    `Fix the cause, then resume on that computer with --retry ${upgradeStepId(name)}. If that computer is unavailable, run kubectl annotate node ${name} ${upgradeFailedAnnotation}- ${upgradeStartedAnnotation}- and then the same command again.`,
+    `Fix the cause, then resume with --retry ${upgradeStepId(name)}. If that is refused because the other computer never shared its journal, run kubectl annotate node ${name} ${upgradeFailedAnnotation}- ${upgradeStartedAnnotation}- and then the same command again.`,
 });
 
 /**
- * Stops the upgrade of a machine whose previous upgrade failed, on any computer. `--retry` allows it on the computer
+ * Stops the upgrade of a machine whose previous upgrade failed, on any computer. `--retry` allows it on any computer
  * whose journal has the failure.
  */
 export const failedUpgradeGate = (
