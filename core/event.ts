@@ -87,6 +87,7 @@ export type Event =
   | { type: 'step.held'; step: string; title: string; machine?: string; because: string }
   /** A control request from another terminal, or one that was already in effect when the run started. */
   | { type: 'order.given'; order: 'pause' | 'resume' | 'abort' | 'lock' | 'unlock'; machine?: string; reason?: string }
+  | { type: 'download.started'; what: string }
   | { type: 'file.written'; path: string; what: string }
   | { type: 'run.interrupted'; inFlight: readonly string[] }
   | { type: 'run.finished'; outcome: string; exitCode: ExitCode; next?: string; fault?: FaultView };

@@ -6,6 +6,7 @@ export { pushArtifact } from './artifact/push-artifact.ts';
 export { pushImage } from './artifact/push-image.ts';
 export { pushServiceCharts } from './artifact/push-service-charts.ts';
 export { resolveDigest } from './artifact/resolve-digest.ts';
+export { fetchMissingFiles } from './fetch-missing-files.ts';
 export { readFluxManifest } from './plan/read-flux-manifest.ts';
 export { type PlanFile, parsePlanFile } from './plan-file/plan-file.ts';
 export { planMissing } from './plan-file/plan-file-faults.ts';

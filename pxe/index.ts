@@ -4,6 +4,7 @@ export { assetsOf, assetUrl, emptySchematic, publicFactory } from './assets/asse
 export { exportBundle, importBundle } from './assets/asset-bundle.ts';
 export { AssetCache, type CachePorts, hashOf } from './assets/asset-cache.ts';
 export { extendLockFile, type LockFile, lockFileName, readLock, readLockFile } from './assets/asset-lock.ts';
+export { fetchRelease, type ReleaseFile } from './assets/fetch-release.ts';
 export { packTar, type TarMember, tarOf } from './assets/pack-tar.ts';
 export { type AssetConfig, type AssetState, listAssets, pullAssets, verifyAssets } from './assets/pull-assets.ts';
 export { registerSchematic } from './assets/register-schematic.ts';
@@ -22,6 +23,7 @@ export { probeDhcpServers, type ServerReply } from './doctor/probe-dhcp.ts';
 export { probeFactory } from './doctor/probe-factory.ts';
 export { ConfigUrls } from './http/config-urls.ts';
 export { parseRange } from './http/parse-range.ts';
+export { fetchLoaders, ipxeRelease } from './ipxe/fetch-loaders.ts';
 export { findLoaders } from './ipxe/find-loaders.ts';
 export { loaderNames } from './ipxe/loader-names.ts';
 export { ipmiPower } from './power/ipmi-power.ts';

@@ -59,7 +59,10 @@ export async function readHostFacts(
       : rackAssets({ spec, directory, cache: new AssetCache(cacheDirectory, world) }).site;
   const cache = assetConfig && (await listAssets(assetConfig, files));
   const ipxe = spec?.boot.ipxe;
-  const loaders = await findLoaders(files, ipxe === undefined ? undefined : resolve(directory, ipxe));
+  const loaders = await findLoaders(
+    files,
+    resolve(directory, ipxe ?? new AssetCache(cacheDirectory, world).loaderDirectory),
+  );
   return {
     now: clock.now(),
     ports: await Promise.all(

@@ -19,7 +19,7 @@ const manifestMissing = defineFault<{ path: string }>('installer/flux-manifest-m
   title: ({ path }) => `The Flux manifest ${path} does not exist`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'Download the install.yaml of a Flux release to that path and keep it with the rack file, or correct flux.manifest.',
+    `Correct flux.manifest, or save ${flux.manifest.url} at that path. With internet access, up does that for a manifest named flux-install.yaml.`,
 });
 
 const wrongProfileManifest = defineFault<{ path: string; isOfCozystack: boolean }>(

@@ -7,14 +7,13 @@ export const assetUnreachable = defineFault<{ url: string; why: string; tries: n
   kind: 'environment',
   title: ({ url, why, tries }) => `Cannot download ${url} after ${plural(tries, 'attempt')}: ${why}`,
   state: () => 'The partial download is kept and will be resumed. Assets that are already cached can still be booted.',
-  remedy: () => 'Check that the Image Factory is reachable and run the command again, or import a bundle.',
+  remedy: () => 'Check that the server is reachable and run the command again, or import a bundle.',
 });
 
 export const assetRefused = defineFault<{ url: string; status: number; text: string }>('pxe/asset-refused', {
   kind: 'operator',
   exitCode: 4,
-  title: ({ url, status, text }) =>
-    `The Image Factory returned HTTP ${status} for ${url}${text === '' ? '' : `: ${text}`}`,
+  title: ({ url, status, text }) => `${url} returned HTTP ${status}${text === '' ? '' : `: ${text}`}`,
   state: () => nothingChanged,
   remedy: () =>
     'Check the version, architecture and schematic, and that the schematic is registered with this factory.',

@@ -6,23 +6,30 @@ export interface PlaceholderRackOptions {
   /** This host's address on that interface, and its subnet. */
   readonly address: string;
   readonly subnet: string;
-  /** Path of the Talos UKI that amd64 machines boot. */
-  readonly uki: string;
+  readonly talosVersion: string;
+  /** Path of the Talos UKI that amd64 machines boot. Without it, they boot the Image Factory's. */
+  readonly uki?: string;
 }
 
 /**
  * A placeholder rack file with only a network: enough to serve boots, but not to install. The other required keys are
  * never used.
  */
-export function placeholderRack({ interfaceName, address, subnet, uki }: PlaceholderRackOptions): RackFile {
+export function placeholderRack({
+  interfaceName,
+  address,
+  subnet,
+  talosVersion,
+  uki,
+}: PlaceholderRackOptions): RackFile {
   const spec = rackShape.parse({
     apiVersion: 'rackwright.dev/v1alpha1',
     kind: 'Rack',
     name: 'new-rack',
-    talos: { version: 'v1.13.9' },
+    talos: { version: talosVersion },
     kubernetes: { version: 'v1.34.1' },
     network: { interface: interfaceName, subnet, vip: address },
-    boot: { uki: { amd64: uki } },
+    boot: uki === undefined ? { assets: {} } : { uki: { amd64: uki } },
     flux: { manifest: 'none', source: { kind: 'GitRepository', url: 'https://none.invalid', branch: 'none' } },
   });
   return { file: 'no rack file', spec: { ...spec, machines: [] }, place: () => ({ file: 'no rack file', path: '' }) };

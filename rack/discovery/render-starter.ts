@@ -55,7 +55,7 @@ export function renderStarter({
   interfaceName = placeholder,
   subnet: ownSubnet,
   vip = placeholder,
-  ukiPath = 'metal-amd64-uki.efi',
+  ukiPath,
   fluxUrl,
   gateway,
   nameservers = [],
@@ -102,9 +102,16 @@ export function renderStarter({
     '  # trustedBecause: only this rack and this computer are on the switch',
     '',
     'boot:',
-    '  uki:',
-    '    # The Talos image that machines network-boot, relative to this file.',
-    `    amd64: ${ukiPath}`,
+    ...(ukiPath === undefined
+      ? [
+          '  # Machines network-boot a Talos image from the Image Factory. `up` downloads it and pins it in rackwright.lock.',
+          '  assets: { architectures: [amd64] }',
+        ]
+      : [
+          '  uki:',
+          '    # The Talos image that machines network-boot, relative to this file.',
+          `    amd64: ${ukiPath}`,
+        ]),
     '',
     'cluster:',
     '  # none: Flux installs the CNI. flannel: Talos installs it.',
@@ -121,7 +128,7 @@ export function renderStarter({
       : ['machines:', ...entries]),
     '',
     'flux:',
-    '  # install.yaml of a Flux release, relative to this file.',
+    '  # install.yaml of a Flux release, relative to this file. `up` downloads it if it is missing.',
     '  manifest: flux-install.yaml',
     ...renderSource(fluxUrl),
     '',

@@ -157,6 +157,8 @@ export function describeEvent(event: StampedEvent, before: RunView): EventLines 
       };
     case 'order.given':
       return { word: event.order, lines: [describeControlRequest(event)], tone: 'loud' };
+    case 'download.started':
+      return { word: 'download', lines: [event.what] };
     case 'file.written':
       return { word: 'written', lines: [`${event.what}: ${event.path}`] };
     case 'run.interrupted':

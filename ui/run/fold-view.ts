@@ -90,6 +90,7 @@ function foldRun(view: RunView, event: StampedEvent): RunView {
       return changeStep(view, event, { status: 'failed', fault: event.fault });
     case 'step.held':
       return changeStep(view, event, { status: 'held', reason: event.because });
+    case 'download.started':
     case 'file.written':
       return view;
     case 'run.interrupted':

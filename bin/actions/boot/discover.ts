@@ -3,13 +3,14 @@ import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import type { Machine } from '../../../core/machines/machine.ts';
 import { parseIpv4Subnet, renderIpv4 } from '../../../core/values/ipv4.ts';
 import type { Millis } from '../../../core/values/millis.ts';
+import { fetchMissingFiles } from '../../../installer/fetch-missing-files.ts';
 import { emptySchematic, publicFactory } from '../../../pxe/index.ts';
 import { placeholderRack, runDiscover } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
 import { assetCacheOf } from '../../session/paths/cache-paths.ts';
 import { identityPathOf, racklessStateName, stateDirectoryOf } from '../../session/paths/state-paths.ts';
 import type { LoadedRack } from '../../session/rack/load-rack.ts';
-import { newRackFile, type StarterFlags, starterOf } from '../../session/rack/new-rack-file.ts';
+import { defaultUki, newRackFile, type StarterFlags, starterOf } from '../../session/rack/new-rack-file.ts';
 import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
 import type { World } from '../../session/world.ts';
 
@@ -58,9 +59,10 @@ export function discover(
   const rackFilePath = resolve(world.workingDirectory, path);
   const place = async () => {
     await newRackFile(path, world);
-    return provisionalRack(flags, world);
+    return provisionalRack(rackFilePath, flags, world);
   };
-  return runRackCommand({ path: place, flags, command: typed, readOnly: true }, world, (options) => {
+  return runRackCommand({ path: place, flags, command: typed, readOnly: true }, world, async (options) => {
+    await fetchMissingFiles(options, world);
     const starter = starterDefaults(rackFilePath, flags, options);
     const span = flags.for === undefined ? {} : { span: flags.for };
     return runDiscover({ ...options, ...span, rackFilePath, rackFileName: path, starter, keep: save }, world);
@@ -76,11 +78,16 @@ export const starterDefaults = (
   ...starterOf(flags),
   interfaceName: flags.interface,
   subnet: rackFile.spec.network.subnet,
-  ukiPath: relative(dirname(rackFilePath), resolve(directory, flags.uki)),
+  ...(rackFile.spec.boot.assets === undefined && {
+    ukiPath: relative(dirname(rackFilePath), resolve(directory, flags.uki)),
+  }),
 });
 
-/** Builds a provisional rack from the interface's subnet. Throws `bin/interface-unusable` or `bin/image-missing`. */
-export async function provisionalRack(flags: DiscoverFlags, world: World): Promise<LoadedRack> {
+/**
+ * Builds a provisional rack from the interface's subnet. Without a UKI of the default name, it boots one from the Image
+ * Factory. Throws `bin/interface-unusable` or `bin/image-missing`.
+ */
+export async function provisionalRack(rackFilePath: string, flags: DiscoverFlags, world: World): Promise<LoadedRack> {
   const { env, files, network, workingDirectory } = world;
   const links = network.interfaces();
   const link = links.find(({ name }) => name === flags.interface);
@@ -94,15 +101,22 @@ export async function provisionalRack(flags: DiscoverFlags, world: World): Promi
       isDown: link?.isDown === true,
     });
   const uki = resolve(workingDirectory, flags.uki);
-  if ((await files.mode(uki)) === undefined)
+  const hasUki = (await files.mode(uki)) !== undefined;
+  if (!hasUki && flags.uki !== defaultUki)
     throw imageMissing({
       path: flags.uki,
       url: `${publicFactory}/image/${emptySchematic}/${flags.talos}/metal-amd64-uki.efi`,
     });
   const subnet = `${renderIpv4(range.network)}/${range.prefixLength}`;
   return {
-    rackFile: placeholderRack({ interfaceName: flags.interface, address: own.address, subnet, uki }),
-    directory: workingDirectory,
+    rackFile: placeholderRack({
+      interfaceName: flags.interface,
+      address: own.address,
+      subnet,
+      talosVersion: flags.talos,
+      ...(hasUki && { uki }),
+    }),
+    directory: hasUki ? workingDirectory : dirname(rackFilePath),
     stateDirectory: resolve(workingDirectory, flags.state ?? stateDirectoryOf(racklessStateName, env)),
     identityPath: identityPathOf(env),
     cacheDirectory: assetCacheOf(env),

@@ -5,7 +5,9 @@ import type { Entry } from '../../../core/oci-content.ts';
 import { openBundle } from '../../../installer/bundle/archive/open-bundle.ts';
 import { readKey } from '../../../installer/bundle/archive/signature.ts';
 import { createBundle } from '../../../installer/bundle/create/create-bundle.ts';
+import { fetchMissingFiles } from '../../../installer/fetch-missing-files.ts';
 import { renderBytes } from '../../../ui/text/render-bytes.ts';
+import { printDownloads } from '../../session/printing/print-downloads.ts';
 import { printLines } from '../../session/printing/print-lines.ts';
 import { showTransfer } from '../../session/printing/show-transfer.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
@@ -57,6 +59,8 @@ export const bundleCreate = (file: string, rackPath: string, flags: CreateFlags,
       installation: { program, image: flags.image && at(flags.image), nodeAgent: join(program, '../node-agent') },
       phase: (title: string) => showTransfer(world, title),
     };
+    const emit = printDownloads((line) => printLines(world, [line]));
+    await fetchMissingFiles({ ...options, emit, pause: signal, isForBundle: true }, world);
     const { entries, sizeBytes, omitted } = await createBundle(options, { ...world, loginFor }, signal);
     const left = omitted === 0 ? '' : `, without ${omitted} blobs of its base`;
     printLines(world, [`Wrote ${file}: ${entries} images, charts and files, ${renderBytes(sizeBytes)}${left}.`]);

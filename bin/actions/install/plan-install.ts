@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from 'node:path';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { Millis } from '../../../core/values/millis.ts';
-import { runPlanInstall } from '../../../installer/index.ts';
+import { fetchMissingFiles, runPlanInstall } from '../../../installer/index.ts';
 import { discoveryTimeout } from '../../../rack/index.ts';
 import type { Cli } from '../../session/cli.ts';
 import { type RackFlags, runRackCommand } from '../../session/rack/run-rack-command.ts';
@@ -13,7 +13,8 @@ export interface PlanFlags extends RackFlags {
 }
 
 export const planInstall = (path: string, flags: PlanFlags, { world, typed }: Cli): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: true }, world, (options) => {
+  runRackCommand({ path, flags, command: typed, readOnly: true }, world, async (options) => {
+    await fetchMissingFiles(options, world);
     const rackFilePath = resolve(world.workingDirectory, path);
     const planFile =
       flags.out === undefined

@@ -1,11 +1,13 @@
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { z } from 'zod';
 import { defineFault, type ExitCode } from '../../../core/fault.ts';
 import type { Machine } from '../../../core/machines/machine.ts';
+import { fetchFluxManifest } from '../../../installer/fetch-missing-files.ts';
 import { parseRackFile } from '../../../rack/file/parse-rack-file.ts';
 import { isInstallable, promptRack, readSeenMachines, renderStarter, runWizard } from '../../../rack/index.ts';
 import { openDialogue } from '../../../ui/index.ts';
 import type { Cli } from '../../session/cli.ts';
+import { printDownloads } from '../../session/printing/print-downloads.ts';
 import { reportFaults } from '../../session/printing/report-faults.ts';
 import { newRackFile } from '../../session/rack/new-rack-file.ts';
 import { type DiscoverFlags, discover, provisionalRack, starterDefaults } from '../boot/discover.ts';
@@ -48,7 +50,7 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     const { files } = world;
     if (world.input.isTTY !== true) throw wizardNeedsTerminal({ name: flags.interface });
     const file = await newRackFile(path, world);
-    const place = await provisionalRack(flags, world);
+    const place = await provisionalRack(file, flags, world);
     const { say: print, readLine } = openDialogue(world);
     const draft = parseDraft(
       await files.readText(`${file}.draft`),
@@ -85,11 +87,8 @@ export const wizard = (path: string, flags: DiscoverFlags, cli: Cli): Promise<Ex
     await files.writeAtomically(await newRackFile(path, world), text, 0o644);
     await world.largeFiles.remove(`${file}.draft`);
     print(`Wrote ${path}. No machine was changed.`);
-    parseRackFile(path, text);
-    if ((await files.mode(join(dirname(file), 'flux-install.yaml'))) === undefined)
-      print(
-        'Save install.yaml from a Flux release next to it as flux-install.yaml: https://github.com/fluxcd/flux2/releases',
-      );
+    const written = { ...place, rackFile: parseRackFile(path, text), directory: dirname(file) };
+    await fetchFluxManifest({ ...written, emit: printDownloads(print), pause: AbortSignal.timeout(120_000) }, world);
     print(`Next, run rackwright up ${path} (or press i in the TUI). It shows the plan and prompts before writing.`);
     return 0;
   });

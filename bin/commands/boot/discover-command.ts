@@ -2,14 +2,14 @@ import { type Command, Option } from 'commander';
 import type { DiscoverFlags } from '../../actions/boot/discover.ts';
 import type { AddCommand } from '../../session/cli.ts';
 import { parseMinutes } from '../../session/parse-options.ts';
-import { withStarterOptions } from '../../session/rack/new-rack-file.ts';
+import { defaultUki, withStarterOptions } from '../../session/rack/new-rack-file.ts';
 import { withBootServerOptions, withSearchOptions } from '../../session/rack/rack-flags.ts';
 
 /** Adds the options of commands that discover machines without a rack file. */
 export const withDiscoverOptions = (command: Command): Command =>
   withBootServerOptions(withSearchOptions(withStarterOptions(command)))
     .requiredOption('--interface <name>', 'provisioning network interface')
-    .option('--uki <file>', 'Talos image (UKI) to boot', 'metal-amd64-uki.efi')
+    .option('--uki <file>', 'Talos image (UKI) to boot; downloaded if the default file does not exist', defaultUki)
     .option('--for <minutes>', 'how long to wait for machines (default: until Ctrl-C)', parseMinutes)
     .option('--no-tui', 'print plain lines instead of the TUI')
     .option('--state <directory>', 'state directory (inventory of discovered machines)');

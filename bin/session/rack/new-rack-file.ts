@@ -51,3 +51,5 @@ function parseAddress(text: string): string {
   if (parseIpv4(text) === undefined) throw new InvalidArgumentError('must be an IPv4 address such as 10.0.0.10');
   return text;
 }
+
+export const defaultUki = 'metal-amd64-uki.efi';

@@ -75,7 +75,7 @@ export const bootSettings = z.strictObject({
   uki: uki.default({}).describe('Talos UKI per architecture, relative to the rack file.'),
   assets: assets
     .optional()
-    .describe('Alternative to uki: use the assets downloaded and pinned by rackwright assets pull.'),
+    .describe("Alternative to uki: use the Image Factory's, which up and assets pull download and pin."),
   ipxe: z
     .string()
     .min(1)

@@ -39,9 +39,10 @@ export async function listNeeds(place: RackPlace, releases: readonly string[], p
   if (isCozystack(spec)) throw cozystackUnlisted({});
   const lock = await readLockFile(files, lockPathOf(place));
   const flux = await readFluxManifest({ spec, path: resolve(directory, spec.flux.manifest) }, files);
-  const loaders = await findLoaders(files, spec.boot.ipxe && resolve(directory, spec.boot.ipxe));
+  const cache = new AssetCache(cacheDirectory, ports);
+  const loaders = await findLoaders(files, resolve(directory, spec.boot.ipxe ?? cache.loaderDirectory));
   const all = [
-    ...fileNeeds({ spec, directory, cache: new AssetCache(cacheDirectory, ports), lock, loaders }),
+    ...fileNeeds({ spec, directory, cache, lock, loaders }),
     ...[spec.talos.version, ...releases].flatMap((release) => machineNeeds(spec, lock, release)),
     ...platformNeeds(spec, flux),
     ...(spec.airGap?.images ?? []).map((image) => imageNeed(image, 'workloads')),
