@@ -2,7 +2,10 @@ import { defineConfig } from 'vitest/config';
 import { hangLimit } from './test/runner/hang-limit.ts';
 
 /** `npm run test:kills` repeats an operation hundreds of times in one test. */
-const testLimit = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 24 * hangLimit : 3 * hangLimit;
+const testLimit = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 30 * hangLimit : 3 * hangLimit;
+
+/** Their files share loaded modules. Loading the simulator or the product takes longer than many files run. */
+const sharesModules = (name: string) => ['unit', 'sim'].includes(name);
 
 /** A test may run longer than one of its waits, so that a hang is reported by the wait. */
 const suite = (name: string, include: string[], testTimeout = testLimit) => ({
@@ -14,9 +17,8 @@ const suite = (name: string, include: string[], testTimeout = testLimit) => ({
     // A hook may build a peer or download a kernel.
     hookTimeout: 2 * testTimeout,
     expect: { poll: { timeout: hangLimit } },
-    setupFiles: ['test/runner/stretch-timeouts.ts', ...(name === 'unit' ? ['test/fakes/reset-timeouts.ts'] : [])],
-    // Unit test files share loaded modules, which halves their time.
-    ...(name === 'unit' && { isolate: false }),
+    setupFiles: ['test/runner/stretch-timeouts.ts', ...(sharesModules(name) ? ['test/fakes/reset-timeouts.ts'] : [])],
+    isolate: !sharesModules(name),
   },
 });
 

@@ -1,5 +1,5 @@
 import { beforeEach } from 'vitest';
 import { defaultRequestTimeout, setRequestTimeout } from '../../core/values/timeout-scale.ts';
 
-// `--timeout` is process-wide, and unit test files share their modules.
+// `--timeout` is process-wide, and test files share their modules.
 beforeEach(() => setRequestTimeout(defaultRequestTimeout));

@@ -54,9 +54,6 @@ const expectedState = ({ controlPlanes, workers }: RackSize) => {
   return { wipes: once, configs: once, bootstraps: 1, members: cps, modes: [0o600, 0o600] };
 };
 
-/** One install takes about fifty runs of the command, and five installs share the computer. */
-const timeout = 1_800_000;
-
 describe('rackwright up, killed repeatedly', () => {
   it.concurrent.each(lives)(
     'reaches the same state with $controlPlanes control planes on Talos $talosVersion',
@@ -82,6 +79,5 @@ describe('rackwright up, killed repeatedly', () => {
         await testRack.close();
       }
     },
-    timeout,
   );
 });

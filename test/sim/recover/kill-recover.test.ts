@@ -41,10 +41,7 @@ const idsAt = (testRack: TestRack) =>
   testRack.rack.statistics().etcdMembers.map(({ hostname, memberId }) => `${hostname} ${memberId}`);
 const departed = (testRack: TestRack) => testRack.rack.statistics().departures.map(({ hostname }) => hostname);
 
-/** With a kill after every record, one runbook takes hundreds of runs of the command. */
-const timeout = 1_800_000;
-
-describe('the recover runbooks, with commands that are killed repeatedly', { timeout }, () => {
+describe('the recover runbooks, with commands that are killed repeatedly', () => {
   it.concurrent('etcd: a corrupt member, a member that does not start, a full database, a slow disk', () =>
     withInstalledCluster(73, three, async (testRack) => {
       const before = idsAt(testRack);

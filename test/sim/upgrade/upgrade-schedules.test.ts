@@ -178,31 +178,21 @@ async function check(testRack: TestRack, { faults, stuckOn }: Schedule, runs: re
   ).toEqual([]);
 }
 
-/** One test is an install and up to three upgrade runs. */
-const timeout = 1_800_000;
-
 describe('an upgrade never takes a second control plane down or installs twice', () => {
-  it.concurrent.each(sampleOne('upgrade-schedules', examples))(
-    'when $what',
-    async ({ what: _, ...schedule }) => {
-      // The run got far enough to hit its fault.
-      const struck = Object.fromEntries((schedule.faults ?? []).map((one) => [one.machine, 1]));
-      expect(await live({ ...nothing, ...schedule }, [242, 243, 244, 249][life++]!)).toMatchObject(struck);
-    },
-    timeout,
-  );
+  it.concurrent.each(sampleOne('upgrade-schedules', examples))('when $what', async ({ what: _, ...schedule }) => {
+    // The run got far enough to hit its fault.
+    const struck = Object.fromEntries((schedule.faults ?? []).map((one) => [one.machine, 1]));
+    expect(await live({ ...nothing, ...schedule }, [242, 243, 244, 249][life++]!)).toMatchObject(struck);
+  });
 
   // A fixed seed makes the suite reproducible. Pass another one to explore more schedules.
   if (isExhaustive)
-    it.concurrent.each([250, 251, 252, 253])(
-      'under random faults on rack %i',
-      (number) =>
-        fc.assert(
-          fc.asyncProperty(schedules, async (schedule) => {
-            await live(schedule, number);
-          }),
-          { seed: 20_260_102 + number, numRuns: 8 },
-        ),
-      timeout * 10,
+    it.concurrent.each([250, 251, 252, 253])('under random faults on rack %i', (number) =>
+      fc.assert(
+        fc.asyncProperty(schedules, async (schedule) => {
+          await live(schedule, number);
+        }),
+        { seed: 20_260_102 + number, numRuns: 8 },
+      ),
     );
 });
