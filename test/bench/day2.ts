@@ -93,4 +93,6 @@ for (const size of sizes)
   await measureRack(size).catch((thrown: unknown) => fail(`${size} machines: ${String(thrown)}`));
 console.log(scaleTable(measurements));
 if (comparisons.length > 0) console.log(`\n${comparisonTable(compareAt, comparisons)}`);
+const minutes = performance.now() / 60_000;
+console.log(`\nThe run took ${minutes.toFixed(1)} minutes. The goal for the default sizes is less than 15.`);
 await Promise.all([removeSimulatedProgram(), rm(programFolder, { recursive: true })]);

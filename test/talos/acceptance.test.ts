@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { runCommand } from '../firmware/run-command.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { AcceptanceRack } from './acceptance-rack.ts';
 import { readSettings } from './settings.ts';
 import { controlPlane, gateway, type Machine, rackName, registryPort, worker } from './topology.ts';
@@ -201,5 +202,5 @@ async function configMaps(): Promise<readonly string[]> {
 }
 
 function eventually(check: () => Promise<void>): Promise<void> {
-  return vi.waitFor(check, { timeout: 15 * 60_000, interval: 10_000 });
+  return vi.waitFor(check, { timeout: hangLimit * 2, interval: 10_000 });
 }

@@ -91,10 +91,11 @@ describe('rackwright upgrade', () => {
         const { boot } = testRack.rack.machine('node-1').disks.find(({ install }) => install !== undefined)!.install!;
         const upgrade = ['upgrade', 'rack.yaml', '--only', 'os', '--machine', 'node-1', '--yes'];
         const rollback = ['rollback', 'node-1', 'rack.yaml', '--yes'];
+        const unchecked = [...rollback, '--override', 'previous-version=another tool may have upgraded it'];
         // This rack has no gateway, and Talos v1.12 could not read its network probe.
-        expectExit(await testRack.run(rollback), 3, 'agent/rollback-unverified');
+        expectExit(await testRack.run(unchecked), 3, 'agent/rollback-unverified');
         const override = ['--override', 'rollback-verified=a patch release'];
-        expectExit(await testRack.run([...rollback, ...override]), 3, 'agent/no-previous-version');
+        expectExit(await testRack.run([...unchecked, ...override]), 3, 'agent/no-previous-version');
         const kube = connectKube((await testRack.file('demo.kubeconfig')).text);
         expect((await kube.list('v1', 'Node')).filter(isCordoned)).toEqual([]);
         await kube.close();
