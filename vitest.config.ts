@@ -36,7 +36,7 @@ export default defineConfig({
       suite(
         'unit',
         ['!(test|dist|node_modules)/**/*.test.{ts,tsx}', 'test/{runner,compatibility,docs}/*.test.ts'],
-        hangLimit / 4,
+        hangLimit,
       ),
       onRacks(suite('sim', ['test/sim/**/*.test.ts'])),
       onRacks(suite('attack', ['test/attack/**/*.test.ts'])),

@@ -65,7 +65,7 @@ export class InstallableRack {
       death.abort();
       throw crashed({});
     };
-    const plan = installPlan(this.#deps(death.signal), { manifest: [], run: '', hasVolumes: () => false })
+    const plan = installPlan(this.#deps(death.signal), { manifest: [], run: '', hasVolumes: false })
       .filter(({ id }) => isModelled(id))
       .map((step) => ({ ...step, after: step.after.filter(isModelled) }));
     const { signal: stop } = death;
