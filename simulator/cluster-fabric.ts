@@ -1,9 +1,9 @@
 import type { Clock } from '../core/ports.ts';
 import type { NodeConfig } from './config/node-config.ts';
-import { type EtcdCluster, EtcdClusters } from './etcd/sim-etcd.ts';
+import { type EtcdCluster, EtcdClusters, type EtcdSnapshot } from './etcd/sim-etcd.ts';
 import { KubernetesPlane } from './kubernetes/cluster-kubernetes.ts';
+import type { KubeSnapshot } from './kubernetes/objects/kube-ledger.ts';
 import type { KubeStore } from './kubernetes/objects/kube-store.ts';
-import type { ClusterSnapshot, KubeSnapshot } from './rack-snapshot.ts';
 import type { SeededRandom } from './seeded-random.ts';
 import { type Identity, isSameCertificate, issueLeaf } from './sim-pki.ts';
 import { pace } from './time/pace.ts';
@@ -16,6 +16,11 @@ export interface Departure {
   readonly hostname: string;
   /** Other members that were down already. */
   readonly othersDown: readonly string[];
+}
+
+export interface ClusterSnapshot {
+  readonly etcd: EtcdSnapshot;
+  readonly kubernetes: KubeSnapshot | undefined;
 }
 
 /** The services that configured nodes share: trustd, etcd and Kubernetes. */

@@ -1,9 +1,6 @@
-import type { KubeObject } from '../cluster/kube/kube-object.ts';
+import type { ClusterSnapshot } from './cluster-fabric.ts';
 import { BootEntries } from './disk/boot-entries.ts';
 import type { SimDisk, TalosInstall } from './disk/sim-disk.ts';
-import type { EtcdMember } from './etcd/sim-etcd.ts';
-import type { KindInfo } from './kubernetes/objects/kube-kinds.ts';
-import type { Owners } from './kubernetes/objects/kube-ownership.ts';
 import type { MachineCounters } from './statistics.ts';
 
 /** The persistent state of a freshly installed rack, as plain data for `structuredClone` or `v8.serialize`. */
@@ -24,24 +21,6 @@ export interface DiskSnapshot {
   readonly install:
     | (Omit<TalosInstall, 'boot'> & { readonly boot: ConstructorParameters<typeof BootEntries> })
     | undefined;
-}
-
-export interface ClusterSnapshot {
-  readonly etcd: EtcdSnapshot;
-  readonly kubernetes: KubeSnapshot | undefined;
-}
-
-export interface EtcdSnapshot {
-  readonly id: bigint;
-  readonly ca: string;
-  readonly members: readonly EtcdMember[];
-  readonly leader: bigint | undefined;
-}
-
-export interface KubeSnapshot {
-  readonly resourceVersion: number;
-  readonly lastUid: number;
-  readonly objects: readonly { readonly kind: KindInfo; readonly object: KubeObject; readonly owners: Owners }[];
 }
 
 export function snapshotDisk({ install, ...fields }: SimDisk): DiskSnapshot {

@@ -1,5 +1,4 @@
 import { isTalosAtLeast } from '../node/talos-release.ts';
-import type { EtcdSnapshot } from '../rack-snapshot.ts';
 import type { SeededRandom } from '../seeded-random.ts';
 
 export interface EtcdMember {
@@ -13,6 +12,13 @@ export interface EtcdMember {
   isNamed: boolean;
   /** The minor version of the etcd 3 that it last ran. */
   minor?: number;
+}
+
+export interface EtcdSnapshot {
+  readonly id: bigint;
+  readonly ca: string;
+  readonly members: readonly EtcdMember[];
+  readonly leader: bigint | undefined;
 }
 
 /** The membership, leader and alarms of one etcd cluster. Its data lasts as long as the rack. */

@@ -5,14 +5,13 @@ import { CliWorld } from '../../../test/fakes/cli-world.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { createProgram, leafCommands } from '../../create-program.ts';
 import { runCli } from '../../run-cli.ts';
-import type { Verbosity } from '../world.ts';
 import { defaultActivity } from './default-activity.ts';
 import { ProgressLine } from './progress-line.ts';
 import { showProgress } from './show-progress.ts';
 
 const erase = '\r\u001B[K';
 
-function terminal({ isTty = true, isPiped = false, talk = {} as Verbosity, columns = 80 } = {}) {
+function terminal({ isTty = true, isPiped = false, talk = {}, columns = 80 } = {}) {
   const written: string[] = [];
   const stream = (name: string, isTTY: boolean) => {
     const write = (chunk: Buffer, _: unknown, done: () => void) => {
@@ -92,7 +91,7 @@ describe('every command', () => {
     const world = new CliWorld();
     const { written, out, err, env } = terminal({ isPiped: true });
     const foldersIn = () => world.clock.sleep(seconds(3)).then(() => []);
-    const slow = { ...world, out, err, env: { ...world.env, ...env }, foldersIn };
+    const slow = Object.assign(world, { out, err, env: { ...world.env, ...env }, foldersIn });
     expect(await runCli(['get', 'racks', '-o', 'json'], slow)).toBe(0);
     expect(written[0]).toContain(`err:${erase}Running get racks`);
     const json = written.filter((one) => one.startsWith('out:')).map((one) => one.slice(4));

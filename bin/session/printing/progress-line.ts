@@ -90,15 +90,13 @@ export class ProgressLine {
   async #run(): Promise<void> {
     const { clock } = this.#world;
     const { signal } = this.#closed;
-    for (
-      await clock.sleep(quietFor, signal);
-      !signal.aborted && !this.#isScreenTaken;
-      await clock.sleep(tick, signal)
-    ) {
+    await clock.sleep(quietFor, signal);
+    while (!signal.aborted && !this.#isScreenTaken) {
       const now = clock.monotonic();
       if (this.activity === undefined) this.#erase();
       else if (now - this.#silentSince >= this.#showAfter && !this.#isMidLine)
         this.#show(`${this.activity} (${Math.floor((now - this.#startedAt) / 1000)}s)`);
+      await clock.sleep(tick, signal);
     }
   }
 

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../../cluster/kube/kube-object.ts';
 import type { Clock } from '../../../core/ports.ts';
-import type { KubeSnapshot } from '../../rack-snapshot.ts';
 import { type Change, KubeWatchLog } from '../watching/kube-watch-log.ts';
 import type { KindInfo } from './kube-kinds.ts';
 import type { Owners } from './kube-ownership.ts';
@@ -12,6 +11,12 @@ import { ObjectIndex, resourceOf, type Stored, stored, viewOf } from './object-i
 export interface Written {
   readonly what: Change['type'] | 'SAME';
   readonly object: KubeObject;
+}
+
+export interface KubeSnapshot {
+  readonly resourceVersion: number;
+  readonly lastUid: number;
+  readonly objects: readonly { readonly kind: KindInfo; readonly object: KubeObject; readonly owners: Owners }[];
 }
 
 /** Stores the latest version of each object and logs every change with its resourceVersion. */

@@ -2,13 +2,12 @@ import type { KubeObject, ObjectMeta } from '../../../cluster/kube/kube-object.t
 import type { Clock } from '../../../core/ports.ts';
 import { type Millis, millis } from '../../../core/values/millis.ts';
 import { establishedStatus } from '../../node/established-status.ts';
-import type { KubeSnapshot } from '../../rack-snapshot.ts';
 import { ServedKinds } from '../../resources/served-kinds.ts';
 import { type Selection, selects } from '../kube-selector.ts';
 import { Workloads } from '../pods/workloads.ts';
 import type { KubeWatchLog } from '../watching/kube-watch-log.ts';
 import { type KindInfo, kindsOfCrd } from './kube-kinds.ts';
-import { KubeLedger } from './kube-ledger.ts';
+import { KubeLedger, type KubeSnapshot } from './kube-ledger.ts';
 import { applyFields, type Owners, updateFields } from './kube-ownership.ts';
 import { hasFinalizers, partOf, serverPart, stripped, userPart, type Write } from './kube-server-fields.ts';
 import { badRequest, KubeError, noSuchResource, notFound, staleWrite } from './kube-status.ts';

@@ -137,7 +137,8 @@ export class InstallableRack {
   }
 
   #etcd({ name }: MachineSpec): EtcdView {
-    if (this.#since('bootstrap') < etcdStart) return { kind: 'waiting', isTold: this.#since(`bootstrap ${name}`) >= 0 };
+    if (this.#since('bootstrap') < etcdStart)
+      return { kind: 'waiting', isBootstrapping: this.#since(`bootstrap ${name}`) >= 0 };
     const controlPlanes = this.spec.machines.filter(({ role }) => role === 'controlplane');
     return { kind: 'member', members: controlPlanes.map((one) => ({ hostname: one.name, isLearner: false })) };
   }
