@@ -84,7 +84,14 @@ describe('every command', () => {
   it('has a progress line, unless it runs until it is interrupted', () => {
     const program = createProgram({ world: new CliWorld(), typed: '', end: () => undefined }, '');
     const silent = leafCommands(program).filter(({ command }) => defaultActivity(command) === undefined);
-    expect(silent.map(({ path }) => path).toSorted()).toEqual(['agent', 'demo', 'serve', 'watch', 'wizard']);
+    expect(silent.map(({ path }) => path).toSorted()).toEqual([
+      'agent',
+      'bundle host',
+      'demo',
+      'serve',
+      'watch',
+      'wizard',
+    ]);
   });
 
   it('shows it without any code of its own, and leaves JSON intact', async () => {
