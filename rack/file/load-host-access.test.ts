@@ -33,7 +33,9 @@ const decode = (value: unknown) => Buffer.from(String(value), 'base64').toString
 
 async function documentsFor(version: string): Promise<unknown[]> {
   const spec = await load(rack.replace('v1.13.9', version));
-  return parseAllDocuments(renderMachineConfig(placeholderRequest(spec, spec.machines[0]!))).map((one) => one.toJS());
+  return parseAllDocuments(renderMachineConfig(placeholderRequest(spec, spec.machines[0]!))).map((one): unknown =>
+    one.toJS(),
+  );
 }
 const document = (kind: string, fields: object) => ({ apiVersion: 'v1alpha1', kind, ...fields });
 
@@ -110,7 +112,7 @@ describe('egress and registries.hosts', () => {
     ['egress.caFile', rack, { 'ca.pem': ca + ca.slice(0, 200) }],
   ])('refuses a bad %s with its place', async (path, text, beside) => {
     const fault = await refusalOf(text, beside, { env });
-    expect(fault.places?.[0]).toMatchObject({ path });
+    expect(fault.places[0]).toMatchObject({ path });
     expect(fault.message).not.toContain('CANARY');
   });
 });

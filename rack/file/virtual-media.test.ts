@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type AssetCache, assetsOf } from '../../pxe/index.ts';
+import { assetsOf } from '../../pxe/index.ts';
 import { rackAssets } from '../boots/rack-assets.ts';
 import { withBootSettings } from './boot-settings.ts';
 import { loadFromMemory, refusalOf, smallRack } from './memory-rack.fixture.ts';
@@ -15,7 +15,7 @@ describe('boot.through: virtual-media', () => {
     ['assets: {}', []],
   ])('with %s, the assets include %j', async (boot, expected) => {
     const { spec } = await loadFromMemory(rackWith(boot));
-    const assets = assetsOf(rackAssets({ spec, directory: '/rack', cache: {} as AssetCache }).site);
+    const assets = assetsOf(rackAssets({ spec, directory: '/rack', cache: undefined as never }).site);
     expect(assets.filter(({ kind }) => kind === 'iso').map(({ key }) => key.split('/').at(-1))).toEqual(expected);
   });
 

@@ -4,7 +4,7 @@ import { inMaintenance } from '../../../core/machines/in-maintenance.fixture.ts'
 import type { Disk, DiskContent } from '../../../core/machines/machine.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { resourceKinds } from '../../../talos/index.ts';
-import { type DiskWiperDeps, diskWiper } from './disk-wiper.ts';
+import { diskWiper } from './disk-wiper.ts';
 import type { MachineDiskObservation } from './inspect-disks.ts';
 
 const unsupported = () => Object.assign(faultFrom(new Error('no such resource type')), { code: 'talos/not-supported' });
@@ -89,7 +89,7 @@ function wiperOf(node: Node) {
           free: [],
         },
       }) as unknown as MachineDiskObservation,
-    talos: ((_entry, use) => use(client as never)) as DiskWiperDeps['talos'],
+    talos: (_entry, use) => use(client as never),
     agent: { inspect: viaAgent, empty: viaAgent },
   });
   /** Inspects sdb and tries to wipe what was shown, even if the inspection objected. */

@@ -76,7 +76,8 @@ describe('evaluatePool', () => {
       refuses(mentions('/dev/c', 'LINSTOR', 2000, 'c')),
     );
     const disks = [disk('a'), disk('b'), { ...disk('c'), serial: 'MODEL_S-c' }];
-    expect(evaluate(disks, {}, { storage: [{ serial: 'S-b' }, { serial: 'MODEL_S-c' }] })).toMatchObject({
+    const linstor = { free: [free('b'), { ...free('c'), serial: 'S-c' }] };
+    expect(evaluate(disks, linstor, { storage: [{ serial: 'S-b' }, { serial: 'MODEL_S-c' }] })).toMatchObject({
       kind: 'free',
     });
   });
