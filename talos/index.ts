@@ -15,7 +15,6 @@ export { type DesiredConfig, type KubernetesChange, renderDesiredConfig } from '
 export { configValueKey, digestConfig } from './change/digest-config.ts';
 export { type DowngradedConfig, downgradeConfig } from './change/downgrade-config.ts';
 export { withTimeServers } from './change/with-time-servers.ts';
-export { LineSplitter } from './client/line-splitter.ts';
 export { type KmsAnswer, probeKms } from './client/probe-kms.ts';
 export type { CosiResource, ResourceKind } from './client/resources/cosi-resource.ts';
 export { resourceKinds } from './client/resources/resource-kinds.ts';
