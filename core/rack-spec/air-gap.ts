@@ -48,11 +48,15 @@ export function registriesOf(spec: RackSpec, machine?: Pick<MachineSpec, 'addres
   return { ...spec.registries, mirrors: Object.fromEntries(mirrors) };
 }
 
+/** Whether the time comes from the operator's computer and from the control planes. */
+export const keepsOwnTime = ({ airGap, network }: Pick<RackSpec, 'airGap' | 'network'>): boolean =>
+  airGap !== undefined && network.timeServers.length === 0;
+
 /**
  * The NTP servers of the machines. An air-gapped rack without any follows the operator's computer, and after that the
  * first control plane that responds.
  */
 export const timeServersOf = (spec: AirGapped & Pick<RackSpec, 'network'>): string[] =>
-  spec.airGap === undefined || spec.network.timeServers.length > 0
+  spec.airGap === undefined || !keepsOwnTime(spec)
     ? spec.network.timeServers
     : [spec.airGap.address, ...controlPlaneAddresses(spec)];

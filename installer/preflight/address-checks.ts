@@ -1,4 +1,5 @@
 import { identityMacs } from '../../core/machines/machine.ts';
+import { keepsOwnTime } from '../../core/rack-spec/air-gap.ts';
 import { parseTimestamp } from '../../core/values/timestamp.ts';
 import { fail, type MachineCheck, notReachableYet, pass, unknown } from './check.ts';
 
@@ -29,14 +30,19 @@ export const addressChecks: readonly MachineCheck[] = [
   {
     id: 'clock',
     title: 'its clock is correct',
-    evaluate: ({ entry, talos, probes: { clock }, now }) => {
+    evaluate: ({ spec, entry, talos, probes: { clock }, now }) => {
       if (talos === undefined) return notReachableYet(entry.name);
       const hint = "Set the machine's clock in its firmware or BMC, or correct the clock of this computer.";
       if (clock?.kind === 'measured') {
         const { aheadOfUs, roundTrip } = clock;
         const message = `Its clock is ${seconds(Math.abs(aheadOfUs))} ${aheadOfUs < 0 ? 'behind' : 'ahead of'} this computer's`;
-        if (Math.abs(aheadOfUs) - roundTrip > maxClockSkew)
-          return fail(`${message}, which is too much for etcd and certificates.`, hint);
+        const isOff = Math.abs(aheadOfUs) - roundTrip > maxClockSkew;
+        if (isOff && keepsOwnTime(spec))
+          return unknown(
+            `${message}; Talos will correct it from the rack's own time servers.`,
+            "Make sure that this computer's clock is the correct one.",
+          );
+        if (isOff) return fail(`${message}, which is too much for etcd and certificates.`, hint);
         return pass(
           Math.abs(aheadOfUs) > warnClockSkew ? `${message}, which is more than recommended.` : `${message}.`,
         );

@@ -1,3 +1,4 @@
+import { keepsOwnTime } from '../../core/rack-spec/air-gap.ts';
 import { fail, pass, type RackCheck, unknown } from './check.ts';
 
 const maxClockSkew = 5000;
@@ -10,7 +11,7 @@ const warnClockSkew = 1000;
 export const localClockCheck: RackCheck = {
   id: 'own-clock',
   title: "this computer's clock is correct",
-  evaluate: ({ probes: { ownClock } }) => {
+  evaluate: ({ spec, probes: { ownClock } }) => {
     const hint =
       'Synchronize it with chrony or systemd-timesyncd, or set network.timeServers to a server that both this computer and the machines can reach.';
     if (ownClock === undefined) return unknown('The clock of this computer was not checked.', hint);
@@ -32,6 +33,11 @@ export const localClockCheck: RackCheck = {
     const unreachable = servers.map(({ server }) => server).join(', ');
     const noServer = unreachable === '' ? 'no NTP server is configured' : `this computer cannot reach ${unreachable}`;
     if (isSynchronized === true) return pass(`The operating system reports its clock as synchronized; ${noServer}.`);
+    if (keepsOwnTime(spec))
+      return unknown(
+        'The machines will take their time from this computer.',
+        'Compare it with another clock (date --utc).',
+      );
     if (isSynchronized === false) return fail(`The clock of this computer is not synchronized, and ${noServer}.`, hint);
     return unknown(
       `The operating system does not report whether its clock is synchronized, and ${noServer}.`,

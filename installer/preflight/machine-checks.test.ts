@@ -324,6 +324,15 @@ const cases: readonly (readonly [string, Status, Change, readonly (string | numb
   ['clock', 'fail', { probes: { clock: { ...clock, aheadOfUs: 60_000 } } }, ['60.0']],
   [
     'clock',
+    'unknown',
+    {
+      spec: { network: { ...healthySpec.network, timeServers: [] }, airGap: { address: '10.0.0.2' } },
+      probes: { clock: { ...clock, aheadOfUs: 60_000 } },
+    },
+    ['60.0'],
+  ],
+  [
+    'clock',
     'fail',
     { probes: { clock: { kind: 'unknown', why: 'x' } }, talos: { bootMark: '2026-09-11T11:00:00Z' } },
     ['3600.0'],

@@ -81,6 +81,15 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, re
   ['own-clock', 'fail', ownClock(true, 60_000), ['60.0', 'ntp.example']],
   ['own-clock', 'fail', ownClock(false), ['ntp.example']],
   ['own-clock', 'fail', { probes: { ownClock: { isSynchronized: false, servers: [] } } }, []],
+  [
+    'own-clock',
+    'unknown',
+    {
+      spec: (spec) => ({ ...network({ timeServers: [] })(spec), airGap: { address: '10.0.0.2' } }),
+      probes: { ownClock: { isSynchronized: false, servers: [] } },
+    },
+    [],
+  ],
   ['own-clock', 'unknown', ownClock(undefined), []],
   ['gateway', 'pass', {}, ['10.0.0.1']],
   ['gateway', 'fail', { probes: { gateway: { kind: 'nobody' } } }, []],

@@ -122,7 +122,7 @@ export const rackChecks: readonly RackCheck[] = [
   {
     id: 'default-route',
     title: 'there is a route to everything that machines need outside their subnet',
-    evaluate: ({ spec: { network, machines } }) => {
+    evaluate: ({ spec: { network, machines, airGap } }) => {
       const range = parseIpv4Subnet(network.subnet);
       if (network.gateway !== undefined) return pass(`The default gateway is ${network.gateway}.`);
       const outside = [...network.nameservers, ...network.timeServers].filter((place) => {
@@ -133,6 +133,7 @@ export const rackChecks: readonly RackCheck[] = [
         return unknown('No gateway is set; DHCP may provide one.', 'Make sure that the DHCP server provides a router.');
       if (outside.length > 0)
         return fail(`There is no route to ${outside.join(', ')}: no gateway is set.`, 'Set network.gateway.');
+      if (airGap !== undefined) return pass('No gateway is needed: images and time come from inside the subnet.');
       return unknown(
         'No gateway is set: images and time must come from inside the subnet.',
         'Set network.gateway, or configure registry mirrors inside the subnet.',

@@ -2,6 +2,7 @@ import type { Emit } from '../../core/event.ts';
 import { machineIdOf } from '../../core/machines/machine.ts';
 import { machineWithMac, type Rack } from '../../core/machines/rack.ts';
 import type { Clock, Files, Network, Random } from '../../core/ports.ts';
+import { timeServersOf } from '../../core/rack-spec/air-gap.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isInSubnet, parseIpv4 } from '../../core/values/ipv4.ts';
 import { minutes } from '../../core/values/millis.ts';
@@ -40,7 +41,7 @@ export async function openDhcp(
   const shared = {
     nameservers: net.nameservers,
     // The DHCP option carries only IP addresses, not hostnames.
-    timeServers: net.timeServers.filter((one) => parseIpv4(one) !== undefined),
+    timeServers: timeServersOf(spec).filter((one) => parseIpv4(one) !== undefined),
     excluded: excludedAddresses(spec),
     leaseTime,
   };

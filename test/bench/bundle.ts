@@ -89,6 +89,12 @@ async function startServer(port: number, command: string, ...args: string[]): Pr
 const peakOf = async ({ pid }: ChildProcess) =>
   Number(/VmHWM:\s*(\d+)/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
 
+/** User and system time so far. Unlike the throughput, it hardly depends on what else the computer does. */
+async function cpuSecondsOf({ pid }: ChildProcess): Promise<number> {
+  const fields = (await readFile(`/proc/${pid}/stat`, 'utf8')).replace(/^.*\) /s, '').split(' ');
+  return (Number(fields[11]) + Number(fields[12])) / 100;
+}
+
 /** Every client has its own address, as a node has, and pulls all layers. Returns MiB/s. */
 async function pull(port: number, digests: readonly string[]): Promise<number> {
   const urls = digests.flatMap((digest) => [
@@ -166,15 +172,23 @@ try {
 
   // The best round of each counts, so that neither pays for a cold page cache.
   let [ownRate, otherRate] = [0, 0];
+  const idle = new Map([
+    [own, await cpuSecondsOf(own)],
+    [other, await cpuSecondsOf(other)],
+  ]);
+  const costOf = async (server: ChildProcess) =>
+    `${(((await cpuSecondsOf(server)) - (idle.get(server) ?? 0)) / ((rounds * clients * mib) / 1024)).toFixed(2)} CPU-s/GiB`;
   for (let round = 0; round < rounds; round += 1) {
     otherRate = Math.max(otherRate, await pull(otherPort, all[0]?.digests ?? []));
     ownRate = Math.max(ownRate, await pull(ownPort, all[0]?.digests ?? []));
   }
   const [ownPeak, otherPeak] = [await peakOf(own), await peakOf(other)];
   console.log(`${clients} clients, ${mib} MiB each:`);
-  console.log(`  docker-registry: ${Math.round(otherRate)} MiB/s, peak ${Math.round(otherPeak)} MiB`);
   console.log(
-    `  bundle serve: ${Math.round(ownRate)} MiB/s (${(ownRate / otherRate).toFixed(2)} times), peak ${Math.round(ownPeak)} MiB`,
+    `  docker-registry: ${Math.round(otherRate)} MiB/s, ${await costOf(other)}, peak ${Math.round(otherPeak)} MiB`,
+  );
+  console.log(
+    `  bundle serve: ${Math.round(ownRate)} MiB/s (${(ownRate / otherRate).toFixed(2)} times), ${await costOf(own)}, peak ${Math.round(ownPeak)} MiB`,
   );
   if (ownRate < otherRate || Math.max(created.peak, ownPeak) >= memoryLimitMiB) process.exitCode = 1;
 } finally {

@@ -3,7 +3,7 @@ import type { Emit } from '../../../core/event.ts';
 import { faultFrom } from '../../../core/fault.ts';
 import type { BundleServer } from '../../../core/oci-content.ts';
 import type { Clock, Files, LargeFiles, Network } from '../../../core/ports.ts';
-import { registryPortOf } from '../../../core/rack-spec/air-gap.ts';
+import { keepsOwnTime, registryPortOf } from '../../../core/rack-spec/air-gap.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isInSubnet } from '../../../core/values/ipv4.ts';
 import { readLockFile } from '../../../pxe/index.ts';
@@ -73,7 +73,7 @@ export async function withBundles<Result>(
     const content = combineContent(bundles);
     if (bundles.length > 0) await restore(bundles, options, ports);
     const server = closedLater(await serveBundle(content, { address, port: registryPortOf(spec) }, ports.network));
-    if (bundles.length > 0 && spec.network.timeServers.length === 0) {
+    if (bundles.length > 0 && keepsOwnTime(spec)) {
       await serveTime(address, ports).then(closedLater, (thrown: unknown) => {
         const reason = `Rackwright does not serve the time, so machines may keep that of their hardware clocks: ${faultFrom(thrown).message}`;
         options.emit({ type: 'plan.doubted', reason });

@@ -1,4 +1,4 @@
-import { defaultRegistryImage, registryPortOf, registryUrlsOf } from '../../../core/rack-spec/air-gap.ts';
+import { defaultRegistryImage, keepsOwnTime, registryPortOf, registryUrlsOf } from '../../../core/rack-spec/air-gap.ts';
 import { registryPublicKeyOf } from '../../keys/secrets/registry-key.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
 
@@ -11,7 +11,7 @@ const data = '/var/lib/rackwright/registry';
  */
 export function registryPod({ spec, machine, secrets }: MachineConfigRequest): Record<string, unknown> | undefined {
   if (spec.airGap === undefined || machine.role !== 'controlplane') return undefined;
-  const servesTime = spec.network.timeServers.length === 0;
+  const servesTime = keepsOwnTime(spec);
   const container = {
     name: 'registry',
     image: spec.airGap.registryImage ?? defaultRegistryImage,

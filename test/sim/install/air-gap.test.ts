@@ -1,4 +1,4 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -134,6 +134,18 @@ it('installs, upgrades, replaces a control plane and restores etcd with only bun
   expect(replaced.map(({ reference }) => reference)).toContain('ghcr.io/siderolabs/installer:v1.13.9');
   expect(replaced.filter(({ from }) => from === laptop)).toEqual([]);
   expect(await catalogOf('127.150.0.12')).toBe(await catalogOf('127.150.0.11'));
+
+  // Flux's source is pushed to the rack in the same way.
+  const withSource = (await testRack.file('rack.yaml')).text;
+  await testRack.changeFile((text) =>
+    text.replace('flux:\n', 'flux:\n  source: { kind: OCIRepository, url: oci://rack/fleet, tag: main }\n'),
+  );
+  await mkdir(join(folder, 'own'));
+  await writeFile(join(folder, 'own/kustomization.yaml'), 'resources:\n  - platform\n');
+  expect(await testRack.run(['platform', 'push', '--from', 'own'], { isPlain: true })).toMatchObject({ exitCode: 0 });
+  expect((await fetch('http://127.150.0.12:5050/v2/flux/source/manifests/main')).status).toBe(200);
+  expect(await testRack.run(['platform', 'push'], { isPlain: true })).toMatchObject({ exitCode: 3 });
+  await testRack.changeFile(() => withSource);
 
   // A restore wipes the partition that holds the registries.
   expect(await testRack.run(['backup', 'etcd'], { isPlain: true })).toMatchObject({ exitCode: 0 });
