@@ -45,7 +45,7 @@ export default defineConfig({
       suite('packages', ['test/packages/**/*.test.ts']),
       suite('firmware', ['test/firmware/**/*.test.ts']),
       suite('kernel', ['test/kernel/**/*.test.ts']),
-      suite('peers', ['test/peers/**/*.test.ts']),
+      onRacks(suite('peers', ['test/peers/**/*.test.ts'])),
       suite('talos', ['test/talos/**/*.test.ts'], 6 * hangLimit),
     ],
   },

@@ -26,6 +26,7 @@ import { addLogsCommand } from './commands/inspect/logs-command.ts';
 import { addStatusCommand } from './commands/inspect/status-command.ts';
 import { addSupportCommand } from './commands/inspect/support-command.ts';
 import { addWatchCommand } from './commands/inspect/watch-command.ts';
+import { addAdoptCommand } from './commands/install/adopt-command.ts';
 import { addApplyCommand } from './commands/install/apply-command.ts';
 import { addInitCommand } from './commands/install/init-command.ts';
 import { addPlanCommand } from './commands/install/plan-command.ts';
@@ -62,6 +63,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     wizard: addWizardCommand,
     discover: addDiscoverCommand,
     init: addInitCommand,
+    adopt: addAdoptCommand,
     validate: addValidateCommand,
     render: addRenderCommand,
     schema: addSchemaCommand,

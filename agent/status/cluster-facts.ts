@@ -83,7 +83,8 @@ export interface EtcdMemberView {
 
 export interface KubernetesFacts {
   readonly nodes: readonly NodeFacts[];
-  readonly flux: FluxProgress;
+  /** `undefined` if the rack file has no `flux`. */
+  readonly flux: FluxProgress | undefined;
   /** The run that holds the cluster lock, on any computer. */
   readonly lockHolder?: string | undefined;
 }

@@ -102,7 +102,8 @@ function nodeFactsOf(node: KubeObject): NodeFacts {
 }
 
 /** Reads Flux's progress on its source or, if there is none, on the platform from the rack file. */
-async function readFlux(client: KubeClient, spec: RackSpec, signal: AbortSignal): Promise<FluxProgress> {
+async function readFlux(client: KubeClient, spec: RackSpec, signal: AbortSignal): Promise<FluxProgress | undefined> {
+  if (spec.flux === undefined) return undefined;
   if (spec.flux.source === undefined) {
     const [worst] = await readPlatform(spec, client, signal);
     if (worst === undefined || worst.state === 'ready')

@@ -100,6 +100,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
     'discover --interface eth1 lab.yaml --vip 10.0.0.10 --flux https://git.example/fleet',
   ],
   wizard: ['wizard --interface eth1', 'wizard --interface eth1 lab.yaml --talos v1.14.8'],
+  adopt: ['adopt --talosconfig talosconfig', 'adopt lab/rack.yaml --context lab --endpoints 10.0.0.11'],
   init: ['init', 'init lab.yaml --name lab'],
   validate: ['validate', 'validate racks/lab.yaml -o json'],
   'assets pull': ['assets pull --dry-run', 'assets pull --arch arm64'],

@@ -11,7 +11,7 @@ export function cozystackProblems({ cluster, flux, platform }: RackSpec): readon
       'cluster.dnsDomain',
       'some Cozystack charts hard-code the cluster domain; allowed: cozy.local',
     ],
-    [flux.source !== undefined, 'flux.source', 'Cozystack runs its own Flux for its packages; allowed: no source'],
+    [flux?.source !== undefined, 'flux.source', 'Cozystack runs its own Flux for its packages; allowed: no source'],
     [
       source !== undefined,
       'platform.source',

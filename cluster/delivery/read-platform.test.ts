@@ -118,7 +118,7 @@ describe('readPlatform', () => {
 
   it('reads no Kustomization when Flux has no source', async () => {
     const rack = rackWith({});
-    const { source: _source, ...flux } = rack.flux;
+    const { source: _source, ...flux } = rack.flux!;
     const states = await readPlatform(
       { ...rack, flux },
       cluster((kind) => kind !== 'Kustomization'),

@@ -17,7 +17,7 @@ export async function readPlatform(
     const { layers, readings } = await readCozystack(client, signal);
     return evaluatePlatform(layers, readings);
   }
-  const isFollowed = spec.flux.source !== undefined;
+  const isFollowed = spec.flux?.source !== undefined;
   // Without a Flux source, only the layers that `up` applied exist.
   const layers = isFollowed ? platformLayers(spec) : layersWithoutVolumes(platformLayers(spec));
   const read = layers.map(async (one) => [one.id, await readLayer(one, client, { isFollowed }, signal)] as const);

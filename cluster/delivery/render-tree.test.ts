@@ -49,7 +49,7 @@ describe('renderTree', () => {
 
   it('uses the path of the Flux source', () => {
     const rack = rackWith({});
-    const flux = { ...rack.flux, source: { ...rack.flux.source!, path: './clusters/lab/' } };
+    const flux = { ...rack.flux!, source: { ...rack.flux!.source!, path: './clusters/lab/' } };
     const layers = renderTree({ ...rack, flux }).find(({ path }) => path === 'platform/layers.yaml')?.text;
     expect(layers).toContain('path: ./clusters/lab/platform/cilium\n');
   });

@@ -31,7 +31,7 @@ export function fluxSourcePaths({ flux }: RackSpec): {
   readonly kind: string;
   readonly pathOf: (folder: string) => string;
 } {
-  const { kind = 'GitRepository', path = './' } = flux.source ?? {};
+  const { kind = 'GitRepository', path = './' } = flux?.source ?? {};
   const root = fluxPath(path).replace(/\/$/, '');
   return { kind, pathOf: (folder) => `${root}/${folder}` };
 }

@@ -25,7 +25,7 @@ export function withRegistrySecrets(spec: RackSpec): RackSpec {
   const { flux, platform } = spec;
   return {
     ...spec,
-    ...(flux.source?.kind === 'OCIRepository' && {
+    ...(flux?.source?.kind === 'OCIRepository' && {
       flux: { ...flux, source: named(flux.source, flux.source.url, ofSource) },
     }),
     ...(platform?.source && {
@@ -36,7 +36,7 @@ export function withRegistrySecrets(spec: RackSpec): RackSpec {
 
 /** The Secrets that give Flux the login and CA that `registries.hosts` has for its source and for the chart mirror. */
 export function registrySecrets(spec: RackSpec): KubeObject[] {
-  const [source, mirror] = [spec.flux.source, spec.platform?.source];
+  const [source, mirror] = [spec.flux?.source, spec.platform?.source];
   return [
     ...(source?.kind === 'OCIRepository' ? secretsFor(spec, source, source.url, ofSource) : []),
     ...(mirror === undefined ? [] : secretsFor(spec, mirror, mirror.charts, ofCharts)),

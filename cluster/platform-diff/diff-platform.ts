@@ -27,7 +27,7 @@ type Client = Pick<KubeClient, 'get' | 'list' | 'applyFor'>;
  */
 export async function diffPlatform(spec: RackSpec, client: Client): Promise<readonly PlatformDifference[]> {
   if (isCozystack(spec)) return diffObject('cozystack', cozystackPackage(spec), fieldManager, client);
-  const isFollowed = spec.flux.source !== undefined;
+  const isFollowed = spec.flux?.source !== undefined;
   const layers = isFollowed ? platformLayers(spec) : layersWithoutVolumes(platformLayers(spec));
   const manager = isFollowed ? 'kustomize-controller' : fieldManager;
   const found: PlatformDifference[] = [];

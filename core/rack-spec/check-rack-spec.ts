@@ -2,6 +2,7 @@ import { checkOverlaps, checkPorts, checkSubnet, checkUniqueness } from './check
 import { checkAirGap } from './checks/check-air-gap.ts';
 import { checkBoot } from './checks/check-boot.ts';
 import { checkBootMethod } from './checks/check-boot-method.ts';
+import { checkConfigBase } from './checks/check-config-base.ts';
 import { checkEncryption, checkImages } from './checks/check-images.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
 import { checkMirrorDisks } from './checks/check-mirror-disks.ts';
@@ -18,6 +19,7 @@ export { renderPath } from './checks/report-issue.ts';
 
 const checks = [
   checkVersions,
+  checkConfigBase,
   checkImages,
   checkEncryption,
   checkMirrorDisks,

@@ -48,7 +48,11 @@ export const rackShape = z.strictObject({
     .describe('Kubernetes settings.'),
   network: z
     .strictObject({
-      interface: z.string().min(1).describe('Network interface on this host to serve network boots on.'),
+      interface: z
+        .string()
+        .min(1)
+        .optional()
+        .describe('Network interface on this host to serve network boots on. Required with boot.'),
       subnet: subnet.describe('Subnet of the machines, and of this host. List further ones under subnets.'),
       gateway: ipv4.optional().describe('Default gateway. Omit for an isolated network.'),
       gateway6: ipv6.optional().describe('IPv6 default gateway, for machines that have address6.'),
@@ -73,7 +77,9 @@ export const rackShape = z.strictObject({
         ),
     })
     .describe('Network settings shared by all machines.'),
-  boot: bootSettings.describe('Network boot and DHCP settings.'),
+  boot: bootSettings
+    .prefault({})
+    .describe('Network boot and DHCP settings. If omitted, you boot new machines into maintenance mode yourself.'),
   cluster: z
     .strictObject({
       /** With `none`, Flux installs the CNI and nodes are NotReady until then. */
@@ -109,13 +115,19 @@ export const rackShape = z.strictObject({
   airGap: airGapSettings
     .optional()
     .describe('For a site with no uplink: images, charts and time come from a bundle and from the control planes.'),
+  configBase: z
+    .enum(['standard', 'minimal'])
+    .optional()
+    .describe(
+      'What patches are applied to. standard, the default: a complete generated config. minimal, written by adopt: only secrets, names, images and addresses.',
+    ),
   patches: layeredPatches.optional().describe('Machine config patches, for all machines or by role.'),
   variablesFile: z
     .string()
     .min(1)
     .optional()
     .describe(
-      'YAML file, usually encrypted with sops, with values for ${NAME} in patches. The environment takes precedence.',
+      'YAML file, usually encrypted with sops or age, with values for ${NAME} in patches. The environment takes precedence.',
     ),
   classes: z.record(dnsLabel, machineClass).optional().describe('Named sets of settings shared by several machines.'),
   machines: z.array(machineEntry).default([]).describe('Individually listed machines.'),
@@ -140,7 +152,10 @@ export const rackShape = z.strictObject({
           'Source that Flux reconciles the remaining layers from. If omitted, `up` installs the platform once.',
         ),
     })
-    .describe('Flux settings. Flux takes over once the cluster is healthy.'),
+    .optional()
+    .describe(
+      'Flux settings. Flux takes over once the cluster is healthy. If omitted, nothing is installed on Kubernetes.',
+    ),
   hooks: z.array(hook).optional().describe('Programs or URLs to call before or after machines are changed.'),
   alerts: alertSettings.optional().describe('Alerts to silence while machines are changed.'),
   agent: agentSettings.optional().describe('Notifications sent by rackwright agent.'),
@@ -181,6 +196,8 @@ export interface MachineSpec {
   readonly class?: string | undefined;
   /** The machine was selected by its class and is not listed in the rack file. */
   readonly isChosen?: true;
+  /** It was unreachable when the cluster was adopted, so its own settings are not in the rack file. */
+  readonly unread?: true | undefined;
   /** The disks of all its pools. */
   readonly storage?: readonly DiskMatch[] | undefined;
   /** Set only if the rack file declares pools explicitly; use `poolsOf`. */
@@ -204,7 +221,7 @@ export interface RackSpec extends Omit<RackFileSpec, 'machines'> {
   readonly machines: readonly MachineSpec[];
 }
 
-export type FluxSource = NonNullable<RackSpec['flux']['source']>;
+export type FluxSource = NonNullable<NonNullable<RackSpec['flux']>['source']>;
 export type { ConfigPatchSpec } from './keys/config-patch.ts';
 export type { DiskMatch, DiskSelector } from './keys/disk-selector.ts';
 export type { ClassSpec } from './keys/machine-entry.ts';

@@ -8,6 +8,6 @@ export function platformArtifact(spec: RackSpec, own: ArtifactFiles = new Map())
   const rendered = renderTree(spec).map(({ path, text }) => [path, Buffer.from(text)] as const);
   // Exclude platform files left by an earlier render.
   const others = [...own].filter(([path]) => !path.startsWith('platform/'));
-  const inSource = (path: string) => posix.join('/', spec.flux.source?.path ?? '', path).slice(1);
+  const inSource = (path: string) => posix.join('/', spec.flux?.source?.path ?? '', path).slice(1);
   return encodeArtifact(new Map([...others, ...rendered].map(([path, bytes]) => [inSource(path), bytes])));
 }

@@ -11,7 +11,7 @@ export const servingPlatform = (job: RackJob): RackJob => ({
   ...job,
   async work(rack) {
     const { spec } = rack.options.rackFile;
-    const at = servedAt(spec.flux.source);
+    const at = servedAt(spec.flux?.source);
     if (at === undefined) return job.work(rack);
     const listener = await serveArtifact(await platformArtifact(spec), at, rack.ports.network);
     try {

@@ -31,6 +31,7 @@ export interface HandOffOptions {
 
 /** The steps that take an empty cluster to a running platform. */
 export function handOffPlan({ spec, kube, manifest, run, hasVolumes = false, after }: HandOffOptions): Plan {
+  if (spec.flux === undefined) return [];
   const nodesReady = (step: string) => checkNodesReady({ kube, spec, after: [step] });
   if (isCozystack(spec)) return [...handOffToCozystack(spec, manifest, kube, after), nodesReady('cozystack/releases')];
   const { source } = spec.flux;

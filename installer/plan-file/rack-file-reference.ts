@@ -69,7 +69,7 @@ export async function locateRackFile(
 
 /** An install also depends on the Flux manifest and the boot asset pins. */
 const otherInputsOf = ({ kind, spec }: PlannedRackFile): readonly string[] =>
-  kind === 'InstallPlan' ? [spec.flux.manifest, lockFileName] : [];
+  kind === 'InstallPlan' ? [...(spec.flux === undefined ? [] : [spec.flux.manifest]), lockFileName] : [];
 
 /** The digests that 0.1.0 and the builds before it computed. They cover the parsed file with its defaults. */
 async function legacyDigests(rack: PlannedRackFile, files: Reading): Promise<readonly string[]> {

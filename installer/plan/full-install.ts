@@ -22,12 +22,18 @@ import { withVerifyTitles } from './with-verify-titles.ts';
  */
 export async function fullInstall({ options, ports, memory, run }: OpenRack): Promise<(deps: InstallDeps) => Plan> {
   const { spec } = options.rackFile;
-  const path = resolve(options.directory, spec.flux.manifest);
-  const manifest = [
-    ...withEgress(await readFluxManifest({ spec, path }, ports.files), spec),
-    ...(isCozystack(spec) ? [] : registrySecrets(spec)),
-    ...(await readFluxSecrets({ directory: options.directory, file: spec.flux.secretsFile }, ports.files)),
-  ];
+  const { flux } = spec;
+  const manifest =
+    flux === undefined
+      ? []
+      : [
+          ...withEgress(
+            await readFluxManifest({ spec, path: resolve(options.directory, flux.manifest) }, ports.files),
+            spec,
+          ),
+          ...(isCozystack(spec) ? [] : registrySecrets(spec)),
+          ...(await readFluxSecrets({ directory: options.directory, file: flux.secretsFile }, ports.files)),
+        ];
   return (deps) => withVerifyTitles(installPlan(deps, { manifest, run, hasVolumes: memory.hasVolumes() }), memory);
 }
 
@@ -62,7 +68,10 @@ export function handOffOutcome(rack: Pick<OpenRack, 'accessFiles' | 'memory' | '
         ? `; ${open === 1 ? '1 layer is' : `${open} layers are`} waiting for volumes`
         : '';
   return {
-    done: `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : temporarySourceNote}${lacking}`,
+    done:
+      spec.flux === undefined
+        ? `Kubernetes is running${spec.cluster.cni === 'none' ? '; the rack file installs no CNI' : ''}`
+        : `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux?.source) === undefined ? '' : temporarySourceNote}${lacking}`,
     next: waitsForPools(rack)
       ? `rackwright storage apply ${file}`
       : `kubectl --kubeconfig ${accessFiles.kubeconfig} get nodes`,

@@ -18,7 +18,7 @@ export const withVolumes = (install: RackJob, pools: Pick<RackJob, 'work'>): Rac
     if (!isThere || !waitsForPools(rack)) return installed;
     const pooled = await pools.work(rack);
     if (readOnly || pooled.kind === 'failed' || pooled.kind === 'interrupted') return pooled;
-    const isFollowed = rack.memory.hasVolumes() && rackFile.spec.flux.source !== undefined;
+    const isFollowed = rack.memory.hasVolumes() && rackFile.spec.flux?.source !== undefined;
     const layers = isFollowed ? platformLayers(rackFile.spec) : [];
     const waited = await rack.execute(installPlatform({ kube: rack.cluster.kube, layers, isFollowed, after: [] }));
     const { done, next } = handOffOutcome(rack);

@@ -25,6 +25,7 @@ export const rackChecks: readonly RackCheck[] = [
       const count = controlPlanes(spec).length;
       const message = plural(count, 'control plane');
       if (count % 2 === 1) return pass(`The rack has ${message}: ${(count - 1) / 2} may fail.`);
+      if (spec.configBase === 'minimal') return pass(`The adopted cluster has ${message}: ${count / 2 - 1} may fail.`);
       return fail(
         `The rack has ${message}.`,
         'Use an odd number: it tolerates as many failures with one machine less.',

@@ -10,7 +10,7 @@ export const rolesFor = {
   admin: ['os:admin'],
 } as const satisfies Record<string, readonly TalosRole[]>;
 
-const roleInsufficient = defineFault<{ login: TalosLogin; purpose: string; roles: readonly string[] }>(
+export const roleInsufficient = defineFault<{ login: TalosLogin; purpose: string; roles: readonly string[] }>(
   'rack/role-insufficient',
   {
     kind: 'operator',

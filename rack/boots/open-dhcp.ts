@@ -47,7 +47,7 @@ export async function openDhcp(
   };
   const { server, close } = await openDhcpServer({
     ...ports,
-    interfaceName: net.interface,
+    interfaceName: net.interface ?? '',
     serverAddress,
     path: `${stateDirectory}/leases.jsonl`,
     allowOtherServers: onlyFirmware || boot.besideOtherDhcp,

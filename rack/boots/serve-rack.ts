@@ -4,6 +4,7 @@ import { defineFault } from '../../core/fault.ts';
 import type { Journal } from '../../core/journal/journal.ts';
 import { machineWithMac } from '../../core/machines/rack.ts';
 import type { Clock, Files, Network, NetworkInterface, Random } from '../../core/ports.ts';
+import { hasBootImage } from '../../core/rack-spec/keys/boot.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseIpv4, parseIpv4Subnet, subnetContains } from '../../core/values/ipv4.ts';
 import type { Millis } from '../../core/values/millis.ts';
@@ -14,6 +15,15 @@ import { chooseBoots } from './choose-boots.ts';
 import { openDhcp } from './open-dhcp.ts';
 import { pinnedCommandLines, pinnedUkis, rackAssets } from './rack-assets.ts';
 import { allowedReplyDestinations } from './reply-destinations.ts';
+
+const noBootImage = defineFault<{ rack: string }>('installer/no-boot-image', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ rack }) => `The rack file of ${rack} has no boot section, so machines cannot be network-booted`,
+  state: () => 'The boot server was not started.',
+  remedy: () =>
+    'Add network.interface and boot.assets or boot.uki, or boot the machine into maintenance mode yourself, for example from an ISO.',
+});
 
 const interfaceMissing = defineFault<{ name: string; there: readonly string[] }>('installer/interface-missing', {
   kind: 'operator',
@@ -64,7 +74,7 @@ export interface RackService {
 
 /**
  * Starts the boot server for a rack, including the DHCP server if the rack file enables it. Faults:
- * `installer/interface-*`, `platform/*`, `pxe/*`.
+ * `installer/no-boot-image`, `installer/interface-*`, `platform/*`, `pxe/*`.
  */
 export async function serveRack(options: RackService): Promise<{ close(): Promise<void> }> {
   const {
@@ -79,7 +89,9 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
     ...ports
   } = options;
   const { network, files, clock } = ports;
-  const address = addressIn(spec.network, network);
+  const { interface: interfaceName, subnet } = spec.network;
+  if (interfaceName === undefined || !hasBootImage(spec.boot)) throw noBootImage({ rack: spec.name });
+  const address = addressIn(interfaceName, subnet, network);
   const assets = spec.boot.assets === undefined ? undefined : rackAssets({ spec, directory, cache });
   const ukis = assets === undefined ? ukisOf(spec, directory) : await pinnedUkis(assets, files);
   const commandLines = assets === undefined ? {} : await pinnedCommandLines(assets, files);
@@ -103,7 +115,7 @@ export async function serveRack(options: RackService): Promise<{ close(): Promis
         if (fact.kind === 'boot' && mayAnswer()) choose.seen(fact.mac, fact.uuid);
       },
       interfaces: [
-        { name: spec.network.interface, address, dhcp: dhcp.mode },
+        { name: interfaceName, address, dhcp: dhcp.mode },
         ...spec.boot.interfaces.map((name) => ({ name, address: firstAddress(name, network) })),
       ],
       allowInterfaces: [...spec.boot.allowInterfaces, ...allowInterfaces],
@@ -157,7 +169,7 @@ function interfaceNamed(name: string, network: Network): NetworkInterface {
 }
 
 /** This host's address in the rack's subnet. */
-function addressIn({ interface: name, subnet }: RackSpec['network'], network: Network): string {
+function addressIn(name: string, subnet: string, network: Network): string {
   const found = interfaceNamed(name, network);
   const range = parseIpv4Subnet(subnet);
   const own = found.ipv4.find(({ address }) => {

@@ -86,7 +86,7 @@ describe('renderStarter', () => {
       machines,
       ...answers,
     });
-    expect(parseRackFile('rack.yaml', text).spec.flux.source).toMatchObject({ kind: 'OCIRepository', tag: 'latest' });
+    expect(parseRackFile('rack.yaml', text).spec.flux?.source).toMatchObject({ kind: 'OCIRepository', tag: 'latest' });
   });
 
   it('lists several disks with their contents and is invalid until one is chosen', () => {

@@ -15,6 +15,6 @@ describe('examples/three-nodes', () => {
     const { spec } = parseRackFile('rack.yaml', readFileSync(join(folder, 'rack.yaml'), 'utf8'));
     const readme = readFileSync(join(folder, 'README.md'), 'utf8');
     expect(readme).toContain(spec.boot.uki.amd64!.replace(/^.*\//, ''));
-    expect(readme).toContain(spec.flux.manifest.replace(/^.*\//, ''));
+    expect(readme).toContain(spec.flux?.manifest.replace(/^.*\//, ''));
   });
 });

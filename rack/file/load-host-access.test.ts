@@ -82,14 +82,14 @@ describe('egress and registries.hosts', () => {
   it("gives Flux's source the login and CA of its host", async () => {
     const spec = await load();
     const [secret, caSecret] = registrySecrets(spec);
-    expect(spec.flux.source).toMatchObject({ secret: secret?.metadata.name, caSecret: caSecret?.metadata.name });
+    expect(spec.flux?.source).toMatchObject({ secret: secret?.metadata.name, caSecret: caSecret?.metadata.name });
     expect(JSON.parse(decode(dig(secret, 'data', '.dockerconfigjson')))).toEqual({ auths: { 'registry.lab': login } });
     expect(decode(dig(caSecret, 'data', 'ca.crt'))).toBe(ca);
   });
 
   it('keeps a Secret that the rack file names, and gives a source on another host nothing', async () => {
     const own = await load(rack.replace('tag: latest', 'tag: latest, secret: own, caSecret: own-ca'));
-    expect(own.flux.source).toMatchObject({ secret: 'own', caSecret: 'own-ca' });
+    expect(own.flux?.source).toMatchObject({ secret: 'own', caSecret: 'own-ca' });
     expect(registrySecrets(own)).toEqual([]);
     expect(registrySecrets(await load(rack.replace('oci://registry.lab', 'oci://registry.lab.example')))).toEqual([]);
   });

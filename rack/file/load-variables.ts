@@ -3,6 +3,7 @@ import { isMap, isScalar } from 'yaml';
 import { Fault } from '../../core/fault.ts';
 import type { RunProgram } from '../../core/ports.ts';
 import { readYaml } from '../../talos/index.ts';
+import { decryptAgeFile, isAgeEncrypted } from './age-file.ts';
 import type { RackFile } from './parse-rack-file.ts';
 import { invalidRackFileFault } from './rack-file-faults.ts';
 import { readSourceText, type SourceFiles } from './read-source-text.ts';
@@ -12,16 +13,21 @@ import { decryptIfNeeded } from './sops.ts';
 export interface SecretSources {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly runProgram?: RunProgram;
+  /** Reads the operator's age identities. */
+  readonly identities?: () => Promise<readonly string[]>;
   /** For review without secrets: an unset variable becomes a placeholder, and a patch that cannot be decrypted is skipped. */
   readonly allowsMissing?: boolean;
 }
 
-/** Like `decryptIfNeeded`, but returns `undefined` for a file that cannot be decrypted if missing secrets are allowed. */
+/** Decrypts a file if it is encrypted with sops or age. Returns `undefined` if that fails and missing secrets are allowed. */
 export const decryptSource = (
   file: Parameters<typeof decryptIfNeeded>[0],
-  { runProgram, allowsMissing = false }: SecretSources,
+  { runProgram, identities = async () => [], allowsMissing = false }: SecretSources,
 ): Promise<string | undefined> =>
-  decryptIfNeeded(file, runProgram).catch((thrown: unknown) => {
+  (isAgeEncrypted(file.text)
+    ? identities().then((all) => decryptAgeFile(file, all))
+    : decryptIfNeeded(file, runProgram)
+  ).catch((thrown: unknown) => {
     if (allowsMissing && thrown instanceof Fault) return undefined;
     throw thrown;
   });

@@ -53,7 +53,7 @@ export function validatePatches(
       ...conflicts.map((message) => ({ place: place(['platform']), message })),
       ...maintenanceProblems(spec, place, (path, line) => placeIn(path, { path: '', line })),
     ],
-    warnings: warningsOf(spec, reports),
+    warnings: spec.configBase === 'minimal' ? describedKeyWarnings(spec, reports) : warningsOf(spec, reports),
     subnets: reports.find(({ machine }) => machine.role === 'controlplane')?.subnets,
   };
 }
@@ -77,6 +77,22 @@ function warningsOf(
         ]
       : []),
   ];
+}
+
+/** With a minimal base these keys only describe what the patches set, so editing them alone changes nothing. */
+function describedKeyWarnings(
+  { cluster }: RackSpec,
+  reports: readonly (PatchReport & { machine: MachineSpec })[],
+): string[] {
+  const all = reports.filter(({ machine }) => machine.role === 'controlplane').map(({ components }) => components);
+  const agreements = {
+    cni: all.some(({ hasFlannel }) => hasFlannel === (cluster.cni === 'flannel')),
+    kubeProxy: all.some(({ hasProxy }) => hasProxy === (cluster.kubeProxy ?? hasProxy)),
+    scheduleOnControlPlanes: all.some(({ isSchedulable }) => isSchedulable === cluster.scheduleOnControlPlanes),
+  };
+  return Object.entries(agreements).flatMap(([key, agrees]) =>
+    agrees ? [] : `cluster.${key} differs from the patches, which decide with configBase: minimal; change both`,
+  );
 }
 
 /** Picks representative machines: the others differ from one of them only in values that no patch can depend on. */

@@ -24,7 +24,7 @@ export function withAirGap(rackFile: RackFile): RackFile {
   const host = `${address}:${registryPortOf(spec)}`;
   const local: Partial<RackSpec> = {
     ...(platform && { platform: { ...platform, source: bundledPlatformSource(host) } }),
-    ...(flux.source?.kind === 'OCIRepository' &&
+    ...(flux?.source?.kind === 'OCIRepository' &&
       !flux.source.served && {
         flux: {
           ...flux,

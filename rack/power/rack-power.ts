@@ -52,7 +52,7 @@ export function rackPower(place: PowerOptions, ports: PowerPorts) {
       return programPower({ program, machine: name }, ports.runProgram);
     }
     if (power?.wakeOnLan === true && mac !== undefined) {
-      const link = place.spec.network.interface;
+      const link = place.spec.network.interface ?? 'network.interface';
       const [own] = ports.network.interfaces().find((one) => one.name === link)?.ipv4 ?? [];
       if (own === undefined) throw noAddress({ name, interface: link });
       return wakeOnLan({ mac, from: own.address, broadcast: '255.255.255.255' }, ports.network);

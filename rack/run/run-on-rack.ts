@@ -1,6 +1,7 @@
 import type { Emit } from '../../core/event.ts';
 import { type ExitCode, faultFrom } from '../../core/fault.ts';
 import type { Plan } from '../../core/plan/step.ts';
+import { hasBootImage } from '../../core/rack-spec/keys/boot.ts';
 import type { Millis } from '../../core/values/millis.ts';
 import { requireRole, rolesFor } from '../access/require-role.ts';
 import { servesInstalledMachines } from '../boots/boot-server-switch.ts';
@@ -83,7 +84,8 @@ async function workOn(
     await detectCluster(rack);
     if (job.readsVolumes) await detectVolumes(rack);
     await startRun(rack, await steps(rack), isFixed);
-    const boots = servesBoots === 'always' || options.discoverFor !== undefined;
+    const boots =
+      (servesBoots === 'always' && hasBootImage(options.rackFile.spec.boot)) || options.discoverFor !== undefined;
     leave = await rack.serve({ boots });
     if (!boots && servesBoots !== 'never') await serveInstalledMachines(rack);
     const outcome = await work(rack);

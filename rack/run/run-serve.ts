@@ -10,7 +10,8 @@ export const runServe = (options: RackOptions, ports: RackPorts): Promise<ExitCo
   runOnRack(options, ports, ({ pause }) => ({
     servesBoots: 'always',
     steps: async () => [],
-    work: async () => {
+    work: async ({ bootServer }) => {
+      await bootServer.start();
       if (!pause.aborted) await new Promise((resolve) => pause.addEventListener('abort', resolve, { once: true }));
       return { kind: 'done', what: 'stopped serving network boots' };
     },

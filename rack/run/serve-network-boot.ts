@@ -1,11 +1,18 @@
 import { faultFrom } from '../../core/fault.ts';
+import { hasBootImage } from '../../core/rack-spec/keys/boot.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { machineFinder } from '../machines/matching/find-machine.ts';
 import type { OpenRack } from './open-rack.ts';
 
 /** Starts the boot server for a machine that has to boot from the network. Faults: those of `serveRack`. */
-export async function serveNetworkBoot({ bootServer }: Pick<OpenRack, 'bootServer' | 'options'>): Promise<void> {
-  await bootServer.start();
+export async function serveNetworkBoot({
+  bootServer,
+  options,
+}: Pick<OpenRack, 'bootServer' | 'options'>): Promise<void> {
+  if (hasBootImage(options.rackFile.spec.boot)) return bootServer.start();
+  const reason =
+    'The rack file has no boot section: boot new and wiped machines into maintenance mode yourself, for example from an ISO.';
+  options.emit({ type: 'plan.doubted', reason });
 }
 
 /** Starts it if the machine is neither installed nor running, as after an interrupted reset. */

@@ -1,9 +1,11 @@
 import { status } from '@grpc/grpc-js';
 import { millis } from '../../core/values/millis.ts';
+import { diffConfigs, readValues } from '../../talos/diff/diff-configs.ts';
 import {
   type ApplyConfigurationRequest,
   ApplyConfigurationRequest_Mode as Mode,
 } from '../../talos/gen/machine/machine_pb.ts';
+import { findContract } from '../../talos/index.ts';
 import { isLegacyMaintenance } from '../api/talos-access.ts';
 import { Refusal } from '../api/talos-call.ts';
 import { matchDisk } from '../disk/match-disk.ts';
@@ -44,7 +46,7 @@ export function applyConfiguration(node: TalosNode, request: ApplyConfigurationR
     throw invalid(['no disk matches the install disk selector']);
   }
   const taken = node.isConfigured ? applyWhileRunning(node, config, request) : applyInMaintenance(node, config, mode);
-  return request.dryRun ? dryRunResult(taken, node.config, config) : taken;
+  return request.dryRun ? dryRunResult(taken, node.config, config, node.version) : taken;
 }
 
 /** The result of a dry run: the action that would be taken and the config diff. */
@@ -52,11 +54,21 @@ function dryRunResult(
   { mode, details }: ApplyResult,
   before: NodeConfig | undefined,
   { text }: NodeConfig,
+  version: string,
 ): ApplyResult {
-  const diff = before === undefined ? '' : unifiedDiff(before.text, text);
+  const diff = before === undefined || encodesAlike(before.text, text, version) ? '' : unifiedDiff(before.text, text);
   const summary = details === '' ? '' : `${details} (skipped in dry-run).\n`;
   const shown = before === undefined ? '' : `Config diff:\n\n${diff === '' ? 'No changes.\n' : diff}`;
   return { mode, details: `Dry run summary:\n${summary}${shown}`, takeEffect: () => undefined };
+}
+
+/** Talos compares its own encodings, which keep the order of documents but not comments, the order of keys or zero values. */
+function encodesAlike(one: string, other: string, version: string): boolean {
+  const minor = findContract(version);
+  if (minor === undefined) return false;
+  const [left, right] = [one, other].map((text) => [...readValues(text, minor).keys()].join());
+  const random = { bytes: (count: number) => new Uint8Array(count) };
+  return left === right && diffConfigs(one, other, { minor, random }).length === 0;
 }
 
 function refuseMode(node: TalosNode, mode: Mode): void {

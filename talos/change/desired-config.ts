@@ -1,5 +1,8 @@
+import { defineFault } from '../../core/fault.ts';
 import type { Random } from '../../core/ports.ts';
 import type { MachineConfigRequest } from '../config/machine-config-request.ts';
+import { fitToLive, hasComponent } from '../config/minimal/fit-to-live.ts';
+import { hostnamePlaces, readTexts } from '../config/patches/read-settings.ts';
 import { placeholderDisk } from '../config/placeholder-request.ts';
 import { buildMachineConfig } from '../config/render-machine-config.ts';
 import { type ConfigChange, diffConfigs } from '../diff/diff-configs.ts';
@@ -27,6 +30,16 @@ export interface KubernetesChange {
   readonly wanted: string;
 }
 
+const machineUnread = defineFault<{ name: string }>('talos/machine-unread', {
+  kind: 'operator',
+  exitCode: 3,
+  title: ({ name }) =>
+    `The rack file lacks the settings of ${name}, which was unreachable when the cluster was adopted`,
+  state: ({ name }) => `The machine config of ${name} was not changed.`,
+  remedy: ({ name }) =>
+    `Run rackwright adopt again into another directory, and take the entry and patches of ${name} from there. If ${name} was replaced, remove its unread key.`,
+});
+
 /** Document kinds that identify a config's contract, newest first. Talos 1.13 uses the same layout as 1.12. */
 const contractMarkers: readonly { readonly kind: string; readonly form: TalosContract }[] = [
   { kind: 'DiskSMARTConfig', form: 'v1.15' },
@@ -37,19 +50,26 @@ const contractMarkers: readonly { readonly kind: string; readonly form: TalosCon
 /**
  * Renders the desired config of an installed machine. It keeps the document layout of the Talos version that the
  * machine was installed with, even after upgrades, and the live values that only an install or upgrade changes. Throws
- * the faults of `renderMachineConfig`, and `talos/config-unreadable`.
+ * the faults of `renderMachineConfig`, `talos/config-unreadable` and `talos/machine-unread`.
  */
 export function renderDesiredConfig(
   running: string,
   request: Omit<MachineConfigRequest, 'installDisk' | 'form'>,
   random: Random,
 ): DesiredConfig {
+  if (request.machine.unread) throw machineUnread({ name: request.machine.name });
   const now = parseDocuments(running).documents;
+  const isMinimal = request.spec.configBase === 'minimal';
+  const keepsHostname = isMinimal && readTexts(now, hostnamePlaces).length === 0;
   const form = contractMarkers.find(({ kind }) => now.some((document) => document.kind === kind))?.form ?? 'v1.11';
   // The placeholder disk is replaced by the live install settings below.
-  const documents = buildMachineConfig({ ...request, form, installDisk: placeholderDisk });
-  const [before, images] = [imagesOf(now), imagesOf(documents)];
-  const config = renderDocuments(preserveLiveValues(now, documents));
+  const documents = buildMachineConfig({ ...request, form, keepsHostname, installDisk: placeholderDisk });
+  const before = imagesOf(now);
+  const images = Object.fromEntries(
+    Object.entries(imagesOf(documents)).filter(([part]) => !isMinimal || hasComponent(now, part)),
+  );
+  const preserved = preserveLiveValues(now, documents);
+  const config = renderDocuments(isMinimal ? fitToLive(now, preserved) : preserved);
   const minor = contractOf(request.spec.talos.version);
   const changes = config === running ? [] : diffConfigs(running, config, { minor, random });
   return { config, changes, images, kubernetes: compareImages(before, images) };

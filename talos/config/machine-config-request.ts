@@ -21,4 +21,6 @@ export interface MachineConfigRequest {
   readonly bondMembers?: readonly (readonly string[])[];
   /** The contract whose document layout the machine has. Defaults to the newest that the patches fit. */
   readonly form?: TalosContract;
+  /** With a minimal base: the running machine has its hostname from DHCP or from Talos, so none is set. */
+  readonly keepsHostname?: boolean;
 }

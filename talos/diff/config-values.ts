@@ -44,7 +44,7 @@ export function configValues({ kind, root }: ConfigDocument, minor: TalosContrac
         const here = join(path, name);
         walk(
           value,
-          below(shape, name, minor),
+          shapeBelow(shape, name, minor),
           here,
           field ?? (isHidden ? { type: shape.type, key: name, path: here } : undefined),
           shape?.kind === 'mapping',
@@ -99,7 +99,8 @@ function classify(
 const identifying = new Set(['apiVersion', 'kind', 'name']);
 const text: Shape = { kind: 'scalar', of: 'string', isOptional: false, isReplaced: false };
 
-function below(shape: Shape | undefined, key: string, minor: TalosContract): Shape | undefined {
+/** Returns the shape of the value at a key, or `undefined` if the key is unknown. */
+export function shapeBelow(shape: Shape | undefined, key: string, minor: TalosContract): Shape | undefined {
   if (shape?.kind === 'table') return shape.item;
   if (shape?.kind === 'mapping') return fieldsOf(minor, shape.type).get(key) ?? fieldsOf(minor, shape.type).get('*');
   return shape?.kind === 'scalar' && shape.of === 'any' ? shape : undefined;

@@ -26,7 +26,7 @@ export function fillVariables(text: string, valueOf: (name: string) => string | 
   visitScalars(documents, (scalar, path) => {
     const [start = 0, end = 0] = scalar.range ?? [];
     const written = textOf(scalar);
-    if (edits.has(start) || (verbatimPaths.test(path) && !/^\$?\$\{\w+\}$/.test(written))) return;
+    if (edits.has(start) || isVerbatim(written, path)) return;
     const refuse = (message: string) => {
       problems.push({ line: positionOf(start).line, message });
       return '';
@@ -53,6 +53,12 @@ export function fillVariables(text: string, valueOf: (name: string) => string | 
   const pieces = ordered.map(([start, edit], at) => text.slice(ordered[at - 1]?.[1].end ?? 0, start) + edit.text);
   return { text: pieces.join('') + text.slice(ordered.at(-1)?.[1].end ?? 0), problems };
 }
+
+const isVerbatim = (text: string, path: string): boolean => verbatimPaths.test(path) && !/^\$?\$\{\w+\}$/.test(text);
+
+/** Returns the text that `fillVariables` turns into this value. `path` is like `/machine/files/content`. */
+export const escapeVariables = (text: string, path: string): string =>
+  isVerbatim(text, path) ? text : text.replaceAll(/\$\{[^}]*\}/g, (found) => `$${found}`);
 
 /** An unquoted variable may give a number or a boolean. JSON strings are valid YAML. */
 const renderScalar = (value: string, isPlain: boolean): string =>

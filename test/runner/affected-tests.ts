@@ -21,6 +21,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^agent\/(status|daemon)\//, /^test\/sim\/.*(status|agent|diff)/],
   [/^bin\/adapters\/sockets\/http\//, /^test\/.*(backup-bucket|platform\/(pin|push))/],
   [/^rack\/file\//, /^test\/(peers\/sops|sim\/install\/site-examples)/],
+  [/^(rack|talos)\/adopt\/|^talos\/config\/minimal\//, /^test\/peers\/adopt/],
   [/^agent\/rotate\//, /^test\/sim\/.*rotate/],
   [/^docs\/runbooks\//, /^test\/sim\/recover\//],
 ];

@@ -6,7 +6,7 @@ import { diskOf, powerOn } from './power-on.ts';
 import { type RackChanges, renderRackFile } from './rack-file.ts';
 import { RackNetwork, type Result } from './rack-network.ts';
 import type { Settings } from './settings.ts';
-import { controlPlane, type Machine, rackName, worker } from './topology.ts';
+import { controlPlane, foreignMachine, type Machine, rackName, worker } from './topology.ts';
 
 /** The virtual rack with the programs that an operator has: the built command, talosctl and kubectl. */
 export class AcceptanceRack {
@@ -23,7 +23,7 @@ export class AcceptanceRack {
   async open(): Promise<void> {
     const { directory, registry, sidecar } = this.#settings;
     await mkdir(directory, { recursive: true });
-    await this.#network.open([controlPlane, worker], registry);
+    await this.#network.open([controlPlane, worker, foreignMachine], registry);
     if (sidecar !== undefined) this.#startSidecar(sidecar);
   }
 
@@ -70,21 +70,34 @@ export class AcceptanceRack {
     return this.#run([process.execPath, resolve('dist/bin/rackwright.js'), ...args]);
   }
 
+  /** Runs the boot server of the rack file, with its own state. */
+  serve(): RunningProgram {
+    const home = join(this.#settings.directory, 'serve');
+    const command = [
+      process.execPath,
+      resolve('dist/bin/rackwright.js'),
+      'serve',
+      join(this.#settings.directory, 'rack.yaml'),
+    ];
+    return this.#network.start('serve', ['env', '-i', `PATH=${process.env['PATH']}`, `HOME=${home}`, ...command]);
+  }
+
   /** Returns the output, and throws when the call fails. */
   talosctl({ address }: Machine, ...args: readonly string[]): Promise<string> {
-    return this.#output(['talosctl', ...args, '--endpoints', address, '--nodes', address]);
+    return this.output(['talosctl', ...args, '--endpoints', address, '--nodes', address]);
   }
 
   /** Returns the output, and throws when the call fails. */
   kubectl(...args: readonly string[]): Promise<string> {
-    return this.#output(['kubectl', '--request-timeout=60s', ...args]);
+    return this.output(['kubectl', '--request-timeout=60s', ...args]);
   }
 
   #startSidecar(command: string): void {
     this.#sidecar = this.#network.start('sidecar', ['sh', '-c', `exec ${command}`]);
   }
 
-  async #output(command: readonly string[]): Promise<string> {
+  /** Returns the output, and throws when the call fails. */
+  async output(command: readonly string[]): Promise<string> {
     const { exitCode, stdout, stderr } = await this.#run(command);
     if (exitCode !== 0) throw new Error(`${command.join(' ')}: exit code ${exitCode}: ${stderr}`);
     return stdout.trim();

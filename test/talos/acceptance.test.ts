@@ -4,7 +4,8 @@ import { runCommand } from '../firmware/run-command.ts';
 import { hangLimit } from '../runner/hang-limit.ts';
 import { AcceptanceRack } from './acceptance-rack.ts';
 import { readSettings } from './settings.ts';
-import { controlPlane, gateway, type Machine, rackName, registryPort, worker } from './topology.ts';
+import { foreignPassword, foreignTalosconfig, setUpWithTalosctl } from './talosctl-cluster.ts';
+import { controlPlane, foreignMachine, gateway, type Machine, rackName, registryPort, worker } from './topology.ts';
 
 const settings = readSettings(process.env);
 const { fromVersion, toVersion, hasKvm } = settings;
@@ -14,7 +15,7 @@ const unattended = ['--yes', '--outage', 'the test rack has one control plane'];
 const smallMachine = hasKvm ? [] : ['--override', 'cpu=the emulated machine has one core'];
 const sysctls = { 'fs.inotify.max_user_watches': '123456' };
 
-/** Each stage starts from the cluster that the one before it left. */
+/** Each stage starts from the cluster that the one before it left, except `adopt`, which has its own. */
 const stages: readonly (readonly [name: string, title: string, run: () => Promise<void>])[] = [
   ['up', 'boots an empty machine by PXE, installs it and hands the cluster to Flux', up],
   ['status', 'reports a healthy cluster that matches the rack file', status],
@@ -25,6 +26,7 @@ const stages: readonly (readonly [name: string, title: string, run: () => Promis
   ['restore', 'brings back the backed-up objects after etcd lost its data', restore],
   ['add', 'installs a worker that joins the cluster', add],
   ['reset', 'refuses the only control plane, and wipes the worker', reset],
+  ['adopt', 'takes over a cluster that talosctl set up, and changes nothing', adopt],
   ['bundle', 'installs a new cluster from a bundle, which then pulls from its own registry', bundle],
   ['bundle-upgrade', 'upgrades it from a differential bundle', bundleUpgrade],
 ];
@@ -35,7 +37,9 @@ if (unknown.length > 0) throw new Error(`Unknown stage ${unknown.join(', ')}; se
 
 beforeAll(async () => {
   await rack.open();
-  if (selected[0] === 'bundle') return;
+  if (selected.includes('adopt') && rack.hasDisk(foreignMachine))
+    throw new Error(`Stage adopt has already run in ${settings.directory}.`);
+  if (selected[0] === 'adopt' || selected[0] === 'bundle') return;
   if (selected.includes('up')) {
     if (rack.hasDisk(controlPlane)) throw new Error(`Stage up needs an empty directory, not ${settings.directory}.`);
     return;
@@ -137,6 +141,29 @@ async function reset(): Promise<void> {
   expect(volumes).not.toMatch(/EFI|META|STATE|EPHEMERAL/);
 }
 
+async function adopt(): Promise<void> {
+  for (const machine of [controlPlane, worker]) await rack.powerOff(machine);
+  await rack.writeRackFile({ machines: [foreignMachine] });
+  // It takes the place of the ISO and of the site's DHCP server.
+  const bootServer = rack.serve();
+  await setUpWithTalosctl(rack, settings, eventually);
+  const access = ['--talosconfig', foreignTalosconfig];
+  const get = (...args: readonly string[]) => rack.talosctl(foreignMachine, 'get', ...args, '--output=yaml', ...access);
+  await eventually(async () => {
+    expect(parse(await get('machinestatus'))).toMatchObject({ spec: { stage: 'running', status: { ready: true } } });
+  });
+  const before = await get('machineconfig', 'v1alpha1');
+  await expectExit(0, 'adopt', 'adopted/rack.yaml', '--endpoints', foreignMachine.address, ...access);
+  await expectExit(0, 'diff', 'adopted/rack.yaml');
+  await expectExit(0, 'status', 'adopted/rack.yaml');
+  await expectExit(0, 'upgrade', 'adopted/rack.yaml', '--dry-run');
+  // The resource has a version, which any apply would raise.
+  expect(await get('machineconfig', 'v1alpha1')).toBe(before);
+  await expect(rack.output(['grep', '--recursive', foreignPassword, 'adopted'])).rejects.toThrow('exit code 1');
+  await rack.powerOff(foreignMachine);
+  await bootServer.stop();
+}
+
 async function bundle(): Promise<void> {
   await rack.erase();
   // Rackwright's image is built from the bundled program.
@@ -201,6 +228,6 @@ async function configMaps(): Promise<readonly string[]> {
   return (await rack.kubectl('get', 'configmaps', '--output=jsonpath={.items[*].metadata.name}')).split(' ');
 }
 
-function eventually(check: () => Promise<void>): Promise<void> {
+function eventually(check: () => Promise<unknown>): Promise<unknown> {
   return vi.waitFor(check, { timeout: hangLimit * 2, interval: 10_000 });
 }

@@ -27,6 +27,17 @@ export const controlPlane: Machine = {
   memoryMegabytes: 3072,
 };
 
+/** The only machine of a second cluster, which talosctl sets up. */
+export const foreignMachine: Machine = {
+  name: 'foreign-1',
+  role: 'controlplane',
+  address: '10.99.0.31',
+  mac: '52:54:00:99:00:31',
+  uuid: '99999999-0000-4000-8000-000000000031',
+  diskSerial: 'DISK31',
+  memoryMegabytes: 3072,
+};
+
 export const worker: Machine = {
   name: 'worker-1',
   role: 'worker',

@@ -61,8 +61,9 @@ export async function findFence(rack: OpenRack, entry: MachineSpec): Promise<Fen
 /** Whether the entry still identifies the machine that was installed, or partly removed, under its name. */
 export function identifiesInstalledMachine(
   { memory, watch }: Pick<OpenRack, 'memory' | 'watch'>,
-  { name, mac, uuid }: MachineSpec,
+  { name, mac, uuid, unread }: MachineSpec,
 ): boolean {
+  if (unread) return true;
   const removed = memory.removedMachines().findLast((one) => one.name === name && !one.isReplaced);
   const macs = [...memory.installOf(name).macs, ...(removed?.macs ?? [])];
   if (mac !== undefined) return macs.includes(mac);

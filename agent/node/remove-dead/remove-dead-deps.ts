@@ -42,12 +42,16 @@ export function removeDeadDeps(
     },
     backup: backupDeps(rack, [name]),
     removed: {
-      isNoted: () => !memory.installOf(name).wasStarted && memory.removedMachines().some((one) => one.name === name),
+      isNoted: () =>
+        !memory.installOf(name).wasStarted &&
+        (entry.unread === true || memory.removedMachines().some((one) => one.name === name)),
       async note() {
         // Collect every known MAC address: those recorded at install (or else the rack file's), and those observed
         // since.
         const own = installed().length > 0 ? installed() : [entry.mac ?? ''];
         const macs = [...new Set([...own, ...machines().flatMap((one) => one.macs)])].filter((mac) => mac !== '');
+        // The MAC addresses of a machine that was already dead at adoption cannot be known.
+        if (macs.length === 0 && entry.unread) return memory.forgetInstall(name, `${name} was removed`);
         // Without a MAC address the machine could not be held if it returns.
         if (macs.length === 0)
           throw removalBlocked({

@@ -96,7 +96,7 @@ export const storageApply = ({ only, approval, answerTimeout, skipsPoolUpdates }
         assumed: 'flags' as const,
         plan: () => plan,
         done: `${describeCreatedPools(fresh) || 'the plan was applied'}; workloads that wait for volumes continue automatically`,
-        ...(rackFile.spec.platform && rackFile.spec.flux.source && { next: `rackwright up ${rackFile.file}` }),
+        ...(rackFile.spec.platform && rackFile.spec.flux?.source && { next: `rackwright up ${rackFile.file}` }),
       };
     },
   });

@@ -1,8 +1,9 @@
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { backupDirectoryIn } from '../../../agent/etcd/backup/backup-deps.ts';
 import { findBackups } from '../../../agent/etcd/backup/list-backups.ts';
 import { rekeyBackup } from '../../../agent/etcd/backup/rekey-backup.ts';
 import { type ExitCode, Fault } from '../../../core/fault.ts';
+import { rekeyAgeFile } from '../../../rack/file/age-file.ts';
 import { noSecrets, readIdentities } from '../../../rack/index.ts';
 import { ensureIdentity } from '../../../rack/memory/secrets/age-identities.ts';
 import { recipientsFor } from '../../../rack/memory/secrets/shared-secrets.ts';
@@ -26,7 +27,7 @@ export const printPublicKey = (world: World): Promise<ExitCode> =>
   });
 
 /**
- * Encrypts the cluster secrets and the local backups to the rack file's recipients, and prints each file. Exits with 2
+ * Encrypts the cluster secrets, an age `variablesFile` and the local backups to the rack file's recipients, and prints each file. Exits with 2
  * if a backup could not be decrypted.
  */
 export const rekey = (rackPath: string, flags: SecretsFlags, world: World): Promise<ExitCode> =>
@@ -46,6 +47,10 @@ export const rekey = (rackPath: string, flags: SecretsFlags, world: World): Prom
       printLines(world, [secrets.path]);
       const identities = await readIdentities(identityPath, world.files);
       const recipients = await recipientsFor(identities, sharedSecrets);
+      const { variablesFile } = place.rackFile.spec;
+      const variables = variablesFile && resolve(place.directory, variablesFile);
+      if (variables && (await rekeyAgeFile(variables, { identities, recipients }, world.files)))
+        printLines(world, [variables]);
       let exitCode: ExitCode = 0;
       for (const { path } of await findBackups({ rack, folder: backupDirectoryIn(stateDirectory) }, world)) {
         try {

@@ -78,8 +78,9 @@ function checkLoaders(loaders: readonly string[], of: readonly Architecture[], {
     );
 }
 
-function ownAddress(network: { interface: string; subnet: string } | undefined, world: World): string {
+function ownAddress(network: { interface?: string | undefined; subnet: string } | undefined, world: World): string {
   if (network === undefined) throw serverUnknown({ why: 'no rack file was given' });
+  if (network.interface === undefined) throw serverUnknown({ why: 'network.interface is not set' });
   const subnet = parseIpv4Subnet(network.subnet);
   const own = world.network
     .interfaces()

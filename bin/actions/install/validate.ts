@@ -60,5 +60,5 @@ const filesOf = ({ boot, flux, machines }: RackSpec): readonly string[] =>
     boot.virtualMedia?.iso?.amd64,
     boot.virtualMedia?.iso?.arm64,
     ...machines.map((one) => one.boot?.iso),
-    flux.manifest,
+    flux?.manifest,
   ].filter((name) => name !== undefined);

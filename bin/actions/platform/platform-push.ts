@@ -33,7 +33,7 @@ export const platformPush = (
 ): Promise<ExitCode> =>
   reportFaults(world, async () => {
     const { spec } = (await loadRack(path, {}, world)).rackFile;
-    const { source } = spec.flux;
+    const source = spec.flux?.source;
     if (platformLayers(spec).length === 0) throw noPlatform({ path });
     if (source?.kind !== 'OCIRepository' || source.served) throw noRegistry({ path });
     if (from !== undefined && (await lacksResource(from, 'platform', world))) {

@@ -9,7 +9,7 @@ import type { World } from '../../session/world.ts';
 export async function readArtifacts(path: string, world: World) {
   const { rackFile, directory } = await loadRack(path, {}, world);
   const { spec } = rackFile;
-  if (platformLayers(spec).length === 0) throw noPlatform({ path });
+  if (spec.flux === undefined || platformLayers(spec).length === 0) throw noPlatform({ path });
   const flux = await readFluxManifest({ spec, path: resolve(directory, spec.flux.manifest) }, world.files);
   return { spec, directory, artifacts: platformArtifacts(spec, flux) };
 }

@@ -7,6 +7,7 @@ import {
   parseRackName,
   type RackFile,
   rackFileMissing,
+  readIdentities,
   readSourceText,
   withClassMachines,
 } from '../../../rack/index.ts';
@@ -63,6 +64,7 @@ export async function loadRack(
   const rackFile = await loadRackFile({ file: path, text, directory }, files, {
     env,
     ...(runProgram && { runProgram }),
+    identities: () => readIdentities(identityPathOf(env), files),
     allowsMissing: flags.allowsMissingSecrets === true,
   });
   if (flags.state === undefined && flags.needsState !== false)

@@ -12,14 +12,14 @@ export const chartsFolder = 'platform/charts';
 
 /** Generates the charts of all available services. Empty if Flux has no repository to hold the services. */
 export function serviceCharts(spec: RackSpec): readonly GeneratedChart[] {
-  if (spec.flux.source === undefined || servedAt(spec.flux.source) !== undefined) return [];
+  if (spec.flux?.source === undefined || servedAt(spec.flux?.source) !== undefined) return [];
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
   return offeredCharts(facts).map((chart) => generateChart(chart, facts));
 }
 
 /** The `chartRef` of a service chart. */
 export const serviceChartRef = (name: string, { flux }: RackSpec) => ({
-  kind: flux.source?.kind === 'OCIRepository' ? 'OCIRepository' : 'HelmChart',
+  kind: flux?.source?.kind === 'OCIRepository' ? 'OCIRepository' : 'HelmChart',
   name: `service-${name}`,
   namespace: fluxNamespace,
 });
@@ -30,7 +30,7 @@ export const serviceChartRef = (name: string, { flux }: RackSpec) => ({
  */
 export function serviceChartSource({ name, version }: GeneratedChart, spec: RackSpec): KubeObject {
   const { kind, ...named } = serviceChartRef(name, spec);
-  const { source } = spec.flux;
+  const source = spec.flux?.source;
   const from =
     source?.kind === 'OCIRepository'
       ? {

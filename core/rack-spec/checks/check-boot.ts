@@ -1,15 +1,19 @@
 import { isHostOf, parseIpv4, parseIpv4Subnet } from '../../values/ipv4.ts';
+import { bootSettings, hasBootImage } from '../keys/boot.ts';
 import { parseAddressRange } from '../keys/scalars.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { usesOnlyVirtualMedia } from '../virtual-media.ts';
 import type { ReportIssue } from './report-issue.ts';
 
-/** Checks that there is exactly one boot image source, and that the address pools match the DHCP mode. */
+/** Checks that `boot`, if given, has one image source and an interface, and that the address pools match the DHCP mode. */
 export function checkBoot(spec: RackFileSpec, refuse: ReportIssue): void {
   const { boot, network } = spec;
   const { uki, assets, dhcp, pool, relayedPools } = boot;
   const hasUki = uki.amd64 !== undefined || uki.arm64 !== undefined;
-  if (!hasUki && assets === undefined && !usesOnlyVirtualMedia(spec))
+  if (hasBootImage(boot) && network.interface === undefined)
+    refuse(['network', 'interface'], 'is missing; allowed: the interface to serve network boots on, or no boot');
+  const isOmitted = JSON.stringify(boot) === JSON.stringify(bootSettings.parse({}));
+  if (!isOmitted && !hasUki && assets === undefined && !usesOnlyVirtualMedia(spec))
     refuse(['boot', 'uki'], 'names no file; allowed: amd64, arm64 or both, or boot.assets instead');
   if (hasUki && assets !== undefined)
     refuse(['boot', 'assets'], 'cannot be combined with boot.uki; allowed: one of the two');

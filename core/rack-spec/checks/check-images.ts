@@ -1,4 +1,5 @@
 import { isRegistry, parseImageReference } from '../../values/image-reference.ts';
+import { hasBootImage } from '../keys/boot.ts';
 import { factoryHost, isFactoryInstaller } from '../keys/installer-source.ts';
 import type { RackFileSpec } from '../rack-spec.ts';
 import { classOf } from '../resolve-classes.ts';
@@ -35,6 +36,7 @@ export function checkImages(spec: RackFileSpec, refuse: ReportIssue): void {
     const inherited = 'class' in owner ? classOf(spec, owner)?.boot : undefined;
     if (
       architecture === undefined ||
+      !hasBootImage(boot) ||
       usesVirtualMedia(spec, { boot: { ...inherited, ...owner.boot } }) ||
       boot.uki[architecture] !== undefined ||
       boot.assets?.architectures.includes(architecture)

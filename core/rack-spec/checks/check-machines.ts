@@ -52,7 +52,8 @@ export function checkControlPlane(spec: RackFileSpec, refuse: ReportIssue): void
     0,
   );
   const count = named + chosen;
-  if (count % 2 === 0) {
+  // An adopted cluster has the control planes that it has.
+  if (count === 0 || (count % 2 === 0 && spec.configBase !== 'minimal')) {
     refuse(['machines'], `has ${count} control planes; allowed: an odd number, for etcd quorum`);
   }
 }

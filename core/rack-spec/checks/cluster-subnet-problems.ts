@@ -21,6 +21,8 @@ interface SubnetProblem {
 
 /** Finds pod and service subnets that Talos or Kubernetes refuses, or that cannot serve the rack's machines. */
 export function clusterSubnetProblems(spec: RackSpec, subnets: ClusterSubnets): SubnetProblem[] {
+  // The networks of an adopted cluster are in use and cannot change.
+  if (spec.configBase === 'minimal') return [];
   const isStrict = minorOf(spec.talos.version) >= 14;
   const sizes = { podSubnet: podSizes(spec, subnets), serviceSubnet: serviceSizes(spec, isStrict) };
   return (['podSubnet', 'serviceSubnet'] as const).flatMap((key) => {

@@ -126,3 +126,7 @@ export const bootSettings = z.strictObject({
 
 export type BootSettings = z.output<typeof bootSettings>;
 export type MachineBoot = z.output<typeof machineBoot>;
+
+/** Whether the rack file names an image to boot machines from. Without one, there is no boot server. */
+export const hasBootImage = ({ uki, assets, through }: BootSettings): boolean =>
+  through === 'virtual-media' || uki.amd64 !== undefined || uki.arm64 !== undefined || assets !== undefined;

@@ -104,6 +104,12 @@ export const machineEntry = z
       .optional()
       .describe('Lowest rack unit that the machine occupies, counted from the floor. For display only.'),
     power: powerSwitch.optional().describe('Power control for machines without a BMC.'),
+    unread: z
+      .literal(true)
+      .optional()
+      .describe(
+        'Written by adopt for a machine that was unreachable. Its machine config is neither compared nor changed.',
+      ),
     ...shared,
   })
   .refine((one) => one.uuid !== undefined || one.mac !== undefined, {

@@ -44,6 +44,6 @@ export function fileNeeds({ spec, directory, cache, lock, loaders }: FileNeedsOp
       path === undefined ? [] : local(`uki-${architecture}.efi:${spec.talos.version}`, path, 'boot'),
     ),
     ...loaders.map(({ name, path }) => local(`ipxe/${name}:latest`, path, 'ipxe')),
-    local('flux-install.yaml:latest', spec.flux.manifest, 'flux'),
+    ...(spec.flux === undefined ? [] : [local('flux-install.yaml:latest', spec.flux.manifest, 'flux')]),
   ];
 }

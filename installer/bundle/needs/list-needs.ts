@@ -38,7 +38,10 @@ export async function listNeeds(place: RackPlace, releases: readonly string[], p
   const spec = upstreamSpecOf(place.rackFile);
   if (isCozystack(spec)) throw cozystackUnlisted({});
   const lock = await readLockFile(files, lockPathOf(place));
-  const flux = await readFluxManifest({ spec, path: resolve(directory, spec.flux.manifest) }, files);
+  const flux =
+    spec.flux === undefined
+      ? []
+      : await readFluxManifest({ spec, path: resolve(directory, spec.flux.manifest) }, files);
   const cache = new AssetCache(cacheDirectory, ports);
   const loaders = await findLoaders(files, resolve(directory, spec.boot.ipxe ?? cache.loaderDirectory));
   const all = [

@@ -58,7 +58,7 @@ function originOf({ kind, reference, from, digest, folder, files = {} }: Artifac
 
 /** Flux's own source, if it is an artifact that the rack file does not generate. */
 function sourceNeeds(spec: RackSpec): Need[] {
-  const source = spec.flux.source;
+  const source = spec.flux?.source;
   if (source?.kind !== 'OCIRepository' || source.served || platformLayers(spec).length > 0) return [];
   const { url, tag, insecure } = source;
   const name = `${ownRegistry}/${fluxSourceRepository}:${tag}`;

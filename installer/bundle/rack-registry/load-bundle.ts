@@ -57,7 +57,7 @@ export function loadBundle(
       { ...step, title: 'Wait until the registry on each control plane is complete' },
       registryAccessOf(rack),
     );
-  const source = spec.flux.source;
+  const source = spec.flux?.source;
   // Once Flux runs, its source may have held the operator's own files, whose objects a bare platform would prune.
   const isFirst =
     use === 'install' && !rack.journal.pastOf('flux/hand-off').confirmed && !wasClusterFound(rack.journal);

@@ -10,7 +10,7 @@ export interface HolderProbe {
   readonly clock: Pick<Clock, 'monotonic' | 'sleep'>;
   readonly knockUdp: ProbeUdp;
   /** The local interface on the address's network. */
-  readonly interfaceName: string;
+  readonly interfaceName: string | undefined;
   /** The MAC addresses that are expected to have the address. Their ARP entries are trusted at once, even if stale. */
   readonly expected: readonly MacAddress[];
   /** How long any other ARP entry may be stale. Default: `maxStaleArpTime`. */
@@ -43,6 +43,7 @@ export async function findAddressHolder(
   signal: AbortSignal,
 ): Promise<AddressAnswer> {
   const { network, files, clock, interfaceName, expected, knockUdp, memory = maxStaleArpTime } = probe;
+  if (interfaceName === undefined) return { kind: 'unasked', why: 'network.interface is not set' };
   const own = network.interfaces().find(({ name }) => name === interfaceName);
   const value = parseIpv4(address);
   const from = own?.ipv4.find(({ address: mine, prefixLength }) => {

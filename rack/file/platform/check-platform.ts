@@ -14,6 +14,8 @@ import { parseIpv4Subnet, subnetsOverlap } from '../../../core/values/ipv4.ts';
 /** Validates the `platform` section, on its own and against the machines that will run it. */
 export function platformProblems(spec: RackSpec): readonly PlatformProblem[] {
   const { components, problems } = selectComponents(spec.platform, spec.cluster.cni);
+  if (spec.flux === undefined && (components.length > 0 || isCozystack(spec)))
+    return [{ path: ['flux'], message: 'is missing, but Flux installs the platform; allowed: both, or neither' }];
   return [
     ...problems,
     ...storageProblems(spec, components),
@@ -73,6 +75,7 @@ function mirrorProblems({ platform }: RackSpec, components: readonly Component[]
 }
 
 function sourceProblems(spec: RackSpec, components: readonly Component[]): PlatformProblem[] {
+  if (spec.flux === undefined) return [];
   const { source } = spec.flux;
   if (source === undefined) return missingSourceProblems(spec, components);
   if (source.kind !== 'OCIRepository' || !source.served) return [];

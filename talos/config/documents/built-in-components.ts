@@ -5,14 +5,20 @@ import { type ConfigDocument, nodeAt, textOf } from '../../document/config-docum
 /** What Talos itself provides that a platform may also provide. */
 export interface BuiltInComponents {
   readonly hasPodNetwork: boolean;
+  readonly hasFlannel: boolean;
   readonly hasProxy: boolean;
+  /** A control plane that runs workloads. */
+  readonly isSchedulable: boolean;
   /** A patch configures kube-proxy or a CNI manifest, which suggests that it expects kube-proxy to run. */
   readonly expectsProxy: boolean;
   readonly files: readonly { readonly path: string; readonly content: string }[];
 }
 
 /** Reads the built-in components from a machine's patched config. */
-export function builtInComponentsOf(documents: readonly ConfigDocument[], machine: MachineSpec): BuiltInComponents {
+export function builtInComponentsOf(
+  documents: readonly ConfigDocument[],
+  machine: Pick<MachineSpec, 'role'>,
+): BuiltInComponents {
   const at = (kind: string, ...path: string[]) => {
     const root = documents.find((one) => one.kind === kind)?.root;
     return root === undefined ? undefined : nodeAt(root, ...path);
@@ -25,6 +31,16 @@ export function builtInComponentsOf(documents: readonly ConfigDocument[], machin
   return {
     hasPodNetwork:
       applies && (isOld ? textOf(at('', 'cluster', 'network', 'cni', 'name')) !== 'none' : has('KubeFlannelCNIConfig')),
+    hasFlannel:
+      applies &&
+      (isOld
+        ? ['', 'flannel'].includes(textOf(at('', 'cluster', 'network', 'cni', 'name')))
+        : has('KubeFlannelCNIConfig')),
+    isSchedulable:
+      applies &&
+      (has('KubeNodeConfig')
+        ? at('KubeNodeConfig', 'taints', 'node-role.kubernetes.io/control-plane') === undefined
+        : ['ControlPlanes', 'Masters'].some((on) => textOf(at('', 'cluster', `allowSchedulingOn${on}`)) === 'true')),
     hasProxy:
       applies &&
       (isOld

@@ -97,7 +97,7 @@ function controlPlaneDocuments(contract: TalosContract, spec: RackSpec, secrets:
  * Uses the key names `key2` and `key1`, as Talos did before 1.14, so Secrets stay readable across versions. A cluster
  * old enough to use AES-CBC may also hold unencrypted Secrets, hence the `identity` provider.
  */
-const encryptionAtRest = ({ secretboxEncryptionSecret, aescbcEncryptionSecret }: TalosSecrets) => ({
+export const encryptionAtRest = ({ secretboxEncryptionSecret, aescbcEncryptionSecret }: TalosSecrets) => ({
   resources: [
     {
       providers:

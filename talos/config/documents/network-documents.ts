@@ -44,7 +44,7 @@ export function networkSections(request: MachineConfigRequest) {
   };
 }
 
-const hostnameOf = ({ network }: RackSpec, { name, domain = network.domain }: MachineSpec): string =>
+export const hostnameOf = ({ network }: RackSpec, { name, domain = network.domain }: MachineSpec): string =>
   domain === undefined ? name : `${name}.${domain}`;
 
 function resolver(contract: TalosContract, addresses: readonly string[]): PlainDocument[] {

@@ -11,6 +11,8 @@ import type { ConfigPatch, PatchLayers } from '../../patch/apply-patches.ts';
 import { parsePatch } from '../../patch/parse-patch.ts';
 import { findRuntimeProblems, validateDocuments } from '../../validate/validate-config.ts';
 import { type BuiltInComponents, builtInComponentsOf } from '../documents/built-in-components.ts';
+import type { MachineConfigRequest } from '../machine-config-request.ts';
+import { findMinimalContradictions } from '../minimal/minimal-contradictions.ts';
 import { placeholderRequest } from '../placeholder-request.ts';
 import { orderedPatches } from './config-patches.ts';
 import { findContradictions } from './managed-settings.ts';
@@ -48,7 +50,7 @@ export function checkPatches(spec: RackSpec, machine: MachineSpec): PatchReport 
   const config = patchFittingConfig(request, patches);
   const { form, documents } = config;
   const generated = patchConfig(request, [], form);
-  const problemsOf = (one: PatchedConfig) => findProblems(one.documents, generated.documents, spec, machine);
+  const problemsOf = (one: PatchedConfig) => findProblems(one.documents, generated.documents, request);
   const refuse = (at: number, place: { path: string; line?: number | undefined }, message: string): RefusedPatch[] => {
     const { layer, index } = patches[at] ?? {};
     if (layer === undefined || index === undefined) return [];
@@ -73,10 +75,13 @@ const keyOf = ({ document, path, message }: ConfigProblem): string => JSON.strin
 function findProblems(
   documents: readonly ConfigDocument[],
   generated: readonly ConfigDocument[],
-  spec: RackSpec,
-  machine: MachineSpec,
+  request: MachineConfigRequest,
 ): readonly ConfigProblem[] {
-  const contradictions = findContradictions(generated, { spec, machine, documents });
+  const { spec, machine } = request;
+  const contradictions =
+    spec.configBase === 'minimal'
+      ? findMinimalContradictions(documents, request)
+      : findContradictions(generated, { spec, machine, documents });
   // Talos' rules would only describe the same mistake again, in terms of values that the operator never wrote.
   if (contradictions.length > 0) return contradictions;
   const minor = contractOf(spec.talos.version);

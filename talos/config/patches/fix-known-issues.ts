@@ -58,6 +58,8 @@ export function fixKnownConfigIssues(
   config: string,
   { spec, machine }: { readonly spec: RackSpec; readonly machine: MachineSpec },
 ): FixedConfig {
+  // Rackwright did not generate the configs of an adopted cluster.
+  if (spec.configBase === 'minimal') return { config, mended: [], untilReboot: [] };
   const { documents } = parseDocuments(config);
   const found = knownIssues.flatMap(({ says, untilReboot = [], patch }) => {
     const text = patch(documents, spec, machine);

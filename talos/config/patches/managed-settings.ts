@@ -3,7 +3,7 @@ import { subnetOf } from '../../../core/rack-spec/rack-network.ts';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { isInSubnet } from '../../../core/values/ipv4.ts';
 import type { ConfigDocument, ConfigProblem } from '../../document/config-document.ts';
-import { clusterNetworkPlaces, readSetting, readTexts } from './read-settings.ts';
+import { clusterNetworkPlaces, hostnamePlaces, linkPlaces, readSetting, readTexts } from './read-settings.ts';
 
 interface Context {
   readonly spec: RackSpec;
@@ -38,9 +38,6 @@ const clusterNetwork = (
       (spec.cluster[key] !== standard || (spec.platform !== undefined && spec.platform.profile !== 'none')),
   }) satisfies ManagedSetting;
 
-const linkKinds = ['LinkConfig', 'BondConfig', 'BridgeConfig', 'VLANConfig', 'DummyLinkConfig', 'VRFConfig'];
-const legacyLinks = ['machine.network.interfaces', 'machine.network.interfaces.vlans'];
-
 const managedSettings: readonly ManagedSetting[] = [
   {
     what: "the install disk (set by the machine's disk key)",
@@ -67,7 +64,7 @@ const managedSettings: readonly ManagedSetting[] = [
   { what: "the machine role (set by the machine's role key)", places: ['machine.type'] },
   {
     what: "the hostname (set by the machine's name key, and network.domain)",
-    places: ['machine.network.hostname', 'HostnameConfig:hostname'],
+    places: hostnamePlaces,
   },
   {
     what: 'the cluster endpoint (set by network.vip; for a DNS name or load balancer, set network.endpoint)',
@@ -81,7 +78,7 @@ const managedSettings: readonly ManagedSetting[] = [
   },
   {
     what: 'the control plane VIP (set by network.vip)',
-    places: ['Layer2VIPConfig:name', ...legacyLinks.map((link) => `${link}.vip.ip`)],
+    places: linkPlaces.vips,
     // A further VIP on another network does not move the endpoint.
     contradicts: (after, before, { spec, machine }) =>
       dropsAny(after, before) ||
@@ -90,13 +87,10 @@ const managedSettings: readonly ManagedSetting[] = [
   },
   {
     what: "the machine's address (set by its address key)",
-    places: [
-      ...linkKinds.map((kind) => `${kind}:addresses.address`),
-      ...legacyLinks.map((link) => `${link}.addresses`),
-    ],
+    places: linkPlaces.addresses,
     contradicts(after, before, { machine, documents }) {
       const has = (all: readonly string[]) => all.some((one) => one.split('/')[0] === machine.address);
-      const dhcp = readTexts(documents, ['DHCPv4Config:name', ...legacyLinks.map((link) => `${link}.dhcp`)]);
+      const dhcp = readTexts(documents, linkPlaces.dhcp);
       return has(before) && !has(after) && dhcp.every((one) => one === 'false');
     },
   },

@@ -7,6 +7,7 @@ import type { PatchProblem } from '../../patch/patch-faults.ts';
 import { findLayoutConflicts } from '../../validate/check-overlaps.ts';
 import { machineConfigDocuments } from '../documents/machine-config-documents.ts';
 import type { MachineConfigRequest } from '../machine-config-request.ts';
+import { completeMinimalConfig, minimalBase } from '../minimal/minimal-base.ts';
 import { yieldDefaults } from './yield-defaults.ts';
 
 /** A generated config in one layout, with patches applied. */
@@ -26,13 +27,16 @@ export function patchConfig(
   form: TalosContract,
 ): PatchedConfig {
   const minor = contractOf(request.spec.talos.version);
+  const isMinimal = request.spec.configBase === 'minimal';
   const refused: PatchedConfig['refused'][number][] = [];
   const accepted: ConfigPatch[] = [];
   const apply = (documents: readonly ConfigDocument[], patch: ConfigPatch, problems: PatchProblem[] = []) =>
     patchInPlace(documents, patch, { minor, isGenerated: true }, problems);
   // A failed patch may have been applied in part, so the config is then built again without it.
   const build = () => {
-    const generated = machineConfigDocuments({ ...request, form }).map(buildDocument);
+    const generated = isMinimal
+      ? minimalBase(request, patches)
+      : machineConfigDocuments({ ...request, form }).map(buildDocument);
     return accepted.reduce<readonly ConfigDocument[]>((documents, patch) => apply(documents, patch), generated);
   };
   let documents = build();
@@ -43,7 +47,8 @@ export function patchConfig(
     refused.push(...problems.map((problem) => ({ ...problem, index })));
     documents = problems.length === 0 ? patched : build();
   }
-  if (accepted.length > 0) documents = yieldDefaults(documents, accepted, request, form);
+  if (isMinimal) completeMinimalConfig(documents, request);
+  else if (accepted.length > 0) documents = yieldDefaults(documents, accepted, request, form);
   return { form, documents, refused, conflicts: findLayoutConflicts(documents, minor) };
 }
 
@@ -55,6 +60,8 @@ export function patchConfig(
 export function patchFittingConfig(request: MachineConfigRequest, patches: readonly ConfigPatch[]): PatchedConfig {
   if (request.form !== undefined) return patchConfig(request, patches, request.form);
   const minor = contractOf(request.spec.talos.version);
+  // The patches of a minimal base choose its layout.
+  if (request.spec.configBase === 'minimal') return patchConfig(request, patches, minor);
   const countOf = ({ refused, conflicts }: PatchedConfig) => refused.length + conflicts.length;
   const needsSingleDocument = patches.some(({ text }) => isJsonPatch(text) || singleDocumentKeys.test(text));
   const older: readonly TalosContract[] = [

@@ -64,3 +64,17 @@ export const clusterNetworkPlaces = {
     'KubeControllerManagerConfig:extraArgs.allocate-node-cidrs',
   ],
 } as const;
+
+const linkKinds = ['LinkConfig', 'BondConfig', 'BridgeConfig', 'VLANConfig', 'DummyLinkConfig', 'VRFConfig'];
+const legacyLinks = ['machine.network.interfaces', 'machine.network.interfaces.vlans'];
+
+export const linkPlaces = {
+  addresses: [
+    ...linkKinds.map((kind) => `${kind}:addresses.address`),
+    ...legacyLinks.map((link) => `${link}.addresses`),
+  ],
+  vips: ['Layer2VIPConfig:name', ...legacyLinks.map((link) => `${link}.vip.ip`)],
+  dhcp: ['DHCPv4Config:name', ...legacyLinks.map((link) => `${link}.dhcp`)],
+} as const;
+
+export const hostnamePlaces = ['machine.network.hostname', 'HostnameConfig:hostname'] as const;

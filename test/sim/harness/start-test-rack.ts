@@ -98,7 +98,7 @@ export async function startTestRack(options: {
    * - 81 to 88: power
    * - 89: upgrade-kubernetes
    * - 95 to 100: upgrade-rollback
-   * - 101 to 129: faults
+   * - 101 to 129: faults, except 117 and 118: test/peers/adopt-cluster
    * - 130 to 173: the others (141 to 148: team and cluster-agent; 150: air-gap)
    * - 174 to 185: kill-matrix
    * - 186: status

@@ -34,6 +34,7 @@ export const fluxGate = (spec: RackSpec, kube: UseKube): Gate => ({
   id: 'flux-compared',
   title: 'The restored Flux configuration matches the rack file',
   async check(_found, signal) {
+    if (spec.flux === undefined) return pass;
     const { source } = spec.flux;
     const differences = await kube((client) =>
       source === undefined ? comparePlatform(spec, client) : compareSource(source, client, signal),
