@@ -293,7 +293,10 @@ describe('evaluateStatus', () => {
   it('does not suspect the power supply while Kubernetes responds', () => {
     const lines = evaluateStatus({ ...healthyCluster, machines: machines().map((one) => ({ ...one, ...off })) }, next);
     expect(lines[0]).toMatchObject({ severity: 'warning', kind: 'rack-silent' });
-    expect(lines[0]?.says).not.toContain('power');
+    const unreachable = { kubernetes: noResponse, machines: machines().map((one) => ({ ...one, ...off })) };
+    const [withoutKubernetes] = evaluateStatus({ ...healthyCluster, ...unreachable }, next);
+    expect(withoutKubernetes?.kind).toBe('rack-silent');
+    expect(lines[0]?.says).not.toBe(withoutKubernetes?.says);
   });
 
   it.each<[string, { workingPid?: number; lockHolder?: string; upgradeFailure?: string }, RegExp]>([

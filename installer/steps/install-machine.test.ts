@@ -1,3 +1,4 @@
+import { powerCycleRequired } from '../../rack/machines/machine-faults.ts';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
@@ -226,7 +227,7 @@ describe('installMachine', () => {
   });
 
   it('sends nothing to a machine that still considers itself installed after a wipe, and reports why', async () => {
-    const reason = mentioning('Talos', 'power-cycle', 'cp-1');
+    const reason = mentioning(powerCycleRequired('cp-1'));
     expect(await step({ ...maintenance, holdsMeta: true }).check(never)).toEqual({ kind: 'blocked', reason });
     const { systemDisk: _, ...booting } = { ...configured, bootMark: 'boot-1' };
     expect(await step(booting).check(started)).toEqual({ kind: 'blocked', reason });

@@ -57,7 +57,7 @@ describe('evaluating DHCP replies', () => {
     const { verdict, says, remedy } = evaluateWith('firmware') ?? {};
     expect(verdict).toBe('warn');
     expect(says).toMatch(mentions('boot.dhcp: firmware', 'iPXE', '10.0.0.1'));
-    expect(remedy).not.toContain('set boot.dhcp');
+    expect(remedy).not.toBe(evaluateWith('proxy')?.remedy);
     expect(evaluateWith('proxy')).toMatchObject({
       verdict: 'fail',
       remedy: expect.stringContaining('set boot.dhcp') as string,

@@ -10,6 +10,8 @@ export const terminalText = {
   /** Captures the exit code. */
   commandEnded: /Exited with code (\d+)\. Press Enter to return to the TUI\.\s*$/,
   shellAfterCommand: /return to the TUI\.\n+[#$]/,
+  /** The last key hint on every page of the TUI. */
+  quitHint: 'q quit',
   demoEnded: /The rack was shut down and its files were deleted\./,
   wizard: {
     exclude: /to exclude from the cluster \[none\]:/,

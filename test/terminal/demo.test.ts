@@ -45,7 +45,7 @@ it('the demo prompts the user, keeps running, and can be explored from a second 
   await two.presses('D');
   expect(await two.sees(terminalText.commandEnded)).toContain('rackwright diff rack.yaml');
   await two.presses('Enter');
-  await two.sees(/\[4 checks\][^]*q quit/);
+  await two.sees(new RegExp(`\\[4 checks\\][^]*${terminalText.quitHint}`));
   await two.presses('q');
   await two.sees(terminalText.shellAfterCommand);
   await two.runs('echo still here');

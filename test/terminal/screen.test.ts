@@ -16,7 +16,7 @@ async function endsWith(terminal: Terminal, code: number): Promise<void> {
   const screen = await terminal.sees(terminalText.commandEnded);
   expect(terminalText.commandEnded.exec(screen)?.[1]).toBe(String(code));
   await terminal.presses('Enter');
-  await terminal.sees(/q quit/);
+  await terminal.sees(new RegExp(terminalText.quitHint));
 }
 
 it.concurrent.for([
@@ -69,14 +69,14 @@ it.concurrent.for([
     await begins(one, 'u', 'upgrade rack.yaml --machine node-1');
     await one.sees(terminalText.confirmSteps);
     const two = await sitDown('two');
-    await two.sees(/q quit/);
+    await two.sees(new RegExp(terminalText.quitHint));
     await begins(two, 'z', 'pause rack.yaml');
     await endsWith(two, 0);
     await one.answers(terminalText.confirmSteps, 'y');
     await two.presses('3');
     for (const terminal of [one, two]) await terminal.sees(/\[3 run\][^]*paused/);
     await two.resize(120, 30);
-    await two.sees(/^(.*\n){28,29}.*q quit/);
+    await two.sees(new RegExp(`^(.*\\n){28,29}.*${terminalText.quitHint}`));
     await begins(two, 'Z', 'resume rack.yaml');
     await endsWith(two, 0);
     await two.presses('q');

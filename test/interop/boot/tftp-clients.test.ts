@@ -137,7 +137,7 @@ describe('a file that is not served', () => {
   });
 
   it('is refused at once with a message that tftp-hpa prints', async () => {
-    expect((await tftpHpa('autoexec.ipxe', to())).printed).toContain('no such file');
+    expect((await tftpHpa('autoexec.ipxe', to())).printed).toMatch(/Error code 1: \w/);
     expect([await received(), events]).toEqual(['', []]);
   });
 });

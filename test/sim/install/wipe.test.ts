@@ -1,6 +1,6 @@
+import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import { expect, it } from 'vitest';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { mentioning, mentions } from '../../fakes/mentions.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { wipesOf, withFault, withTestRack } from '../harness/with-test-rack.ts';
 
@@ -26,13 +26,13 @@ it('wipe clears a half-finished install, and the next up succeeds', () =>
         onEvent: (event) => {
           if (event.type !== 'step.waiting' || event.step !== 'wipe/cp-1') return;
           reasons.push(event.reason);
-          if (!mentions('Talos', 'cp-1').test(event.reason)) return;
+          if (!event.reason.includes(powerCycleRequired('cp-1'))) return;
           const machine = testRack.rack.machine('cp-1');
           void machine.powerOff().then(() => machine.powerOn());
         },
       });
       expectExit(wiped, 0);
-      expect(reasons).toContainEqual(mentioning('Talos', 'cp-1'));
+      expect(reasons).toContainEqual(expect.stringContaining(powerCycleRequired('cp-1')));
 
       expectExit(await testRack.up(['--yes']), 0);
       expect(wipesOf(testRack, 'cp-1')).toBe(2);

@@ -1,3 +1,4 @@
+import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import { rm } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
@@ -146,7 +147,7 @@ describe('the recover runbooks, with commands that are killed repeatedly', () =>
       const found = await followRunbook(testRack, 'config-lost', {
         types: ['cp-2'],
         onEvent(event) {
-          if (event.type === 'step.waiting' && event.reason.includes('power-cycle cp-2'))
+          if (event.type === 'step.waiting' && event.reason.includes(powerCycleRequired('cp-2')))
             cycled ??= cycle(testRack, 'cp-2');
         },
       });

@@ -6,7 +6,7 @@ import { withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 2 };
 const upgrade = ['upgrade', 'rack.yaml', '--yes', '--only', 'os', '--machine', 'node-1', '--machine', 'node-2'];
-const isPaused = (event: StampedEvent) => event.type === 'step.waiting' && event.reason.startsWith('paused: ');
+const isPaused = (event: StampedEvent) => event.type === 'step.waiting' && event.reason.includes('rackwright resume');
 
 it('other operators can pause, abort, plan and finish an upgrade and lock a machine, and a pause survives a kill', () =>
   withTestRack(

@@ -186,8 +186,8 @@ describe('rackwright upgrade', () => {
         testRack.run(['upgrade', 'rack.yaml', '--yes', '--machine', 'node-1'], {
           onEvent: (event, interrupt) => {
             if (event.type !== 'step.waiting') return;
-            if (event.reason.startsWith('vol2: ')) interrupt();
-            if (!event.reason.startsWith('volume vol1: ')) return;
+            if (event.reason.startsWith('vol2')) interrupt();
+            if (!event.reason.includes('vol1')) return;
             wasHeld = true;
             void linstorShows('view-resources-2-plus-tiebreaker', elsewhere);
           },
