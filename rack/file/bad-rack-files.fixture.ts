@@ -346,5 +346,10 @@ export const badRackFiles: readonly [
     (text) => withPlatform('without: [linstor, cilium]')(text).replace(/flux:[^]*/, 'flux: { manifest: i }\n'),
     { path: 'flux.source', line: 29, names: ['CNI', 'cluster.cni: flannel'] },
   ],
+  [
+    'a port above its maximum',
+    (text) => text.replace('boot:\n', 'boot:\n  ports: { tftp: 70000 }\n'),
+    { path: 'boot.ports.tftp', line: 13, names: [65_535] },
+  ],
   ['invalid YAML', (text) => text.replace('name: lab', 'name: [lab'), { path: '', line: 4, names: [] }],
 ];

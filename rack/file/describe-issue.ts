@@ -45,7 +45,7 @@ export function describeIssue(issue: z.core.$ZodIssue): readonly Problem[] {
       return describeUnion(issue);
     case 'too_small':
     case 'too_big':
-      return [{ path, message: issue.message.startsWith('must') ? issue.message : boundMessage(issue) }];
+      return [{ path, message: issue.message }];
     default:
       return [{ path, message: `${issue.message}${addressHint(issue.input)}` }];
   }
@@ -62,8 +62,10 @@ function typeMessage({ expected, input, path }: z.core.$ZodIssueInvalidType): st
   return `must be ${type}`;
 }
 
-function boundMessage(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig): string {
+/** The message for a value out of bounds. Zod prefers a message that the schema gives. */
+export function boundMessage(issue: z.core.$ZodRawIssue): string | undefined {
   if (issue.code === 'too_big') return `must be at most ${issue.maximum}`;
+  if (issue.code !== 'too_small') return undefined;
   if (issue.origin === 'string' || issue.origin === 'array') return 'must not be empty';
   return `must be ${issue.inclusive === true ? 'at least' : 'above'} ${issue.minimum}`;
 }

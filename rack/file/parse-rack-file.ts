@@ -3,7 +3,7 @@ import type { SourceLocation } from '../../core/fault.ts';
 import { rackSpecSchema } from '../../core/rack-spec/check-rack-spec.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
-import { describeIssue } from './describe-issue.ts';
+import { boundMessage, describeIssue } from './describe-issue.ts';
 import { platformProblems } from './platform/check-platform.ts';
 import { withRequiredExtensions } from './platform/required-extensions.ts';
 import { type RackDocument, readRackDocument } from './rack-document.ts';
@@ -46,7 +46,7 @@ export function parseRackDocument(document: RackDocument): RackFile {
 function parseValues(document: RackDocument): RackSpec {
   const { values, file, place } = document;
   for (let round = 1; ; round += 1) {
-    const parsed = rackSpecSchema.safeParse(values, { reportInput: true });
+    const parsed = rackSpecSchema.safeParse(values, { reportInput: true, error: boundMessage });
     if (parsed.success) return parsed.data;
     const problems = parsed.error.issues.flatMap(describeIssue);
     const respelled = round > maxRounds ? [] : problems.filter((problem) => respell(values, problem, document));
