@@ -12,7 +12,7 @@ import { mentioning } from '../../test/fakes/mentions.ts';
 import { takeNodeDown } from './take-node-down.ts';
 import { withUncordon } from './uncordon-on-exit.ts';
 
-const refused = defineFault<object>('test/refused', {
+const refused = defineFault<object>('test/take-down-refused', {
   kind: 'operator',
   exitCode: 3,
   title: () => 'refused',
@@ -65,9 +65,9 @@ describe('takeNodeDown', () => {
   });
 
   it.each<[string, Partial<Step>, string]>([
-    ['gate stops', { gates: [gateOf(stop(refused))] }, 'test/refused'],
+    ['gate stops', { gates: [gateOf(stop(refused))] }, 'test/take-down-refused'],
     ['gate keeps waiting', { gates: [gateOf(wait('not yet'))] }, 'core/step-timeout'],
-    ['check refuses', { check: () => Promise.reject(refused) }, 'test/refused'],
+    ['check refuses', { check: () => Promise.reject(refused) }, 'test/take-down-refused'],
   ])("does not cordon the node if a later step's %s", async (_what, step, outcome) => {
     expect(await takeDown(() => step)).toMatchObject({ outcome, started: [], warnings: [] });
   });
@@ -90,7 +90,12 @@ describe('takeNodeDown', () => {
 describe('withUncordon', () => {
   it('uncordons a node whose operation stopped after the drain', async () => {
     const result = await takeDown(() => ({ gates: [gateOf(pass, stop(refused))] }));
-    expect(result).toMatchObject({ outcome: 'test/refused', started: ['cordon/cp-1'], cordoned: false, warnings: [] });
+    expect(result).toMatchObject({
+      outcome: 'test/take-down-refused',
+      started: ['cordon/cp-1'],
+      cordoned: false,
+      warnings: [],
+    });
   });
 
   it('uncordons a node that refused the request', async () => {

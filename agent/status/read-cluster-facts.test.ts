@@ -4,8 +4,10 @@ import { setRequestTimeout } from '../../core/values/timeout-scale.ts';
 import { mentioning } from '../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { readClusterFacts } from './read-cluster-facts.ts';
-import { running, timedOut } from './testing/healthy-cluster.ts';
+import { running } from './testing/healthy-cluster.ts';
 import { type SlowCluster, slowCluster } from './testing/slow-cluster.ts';
+
+const timedOut = { failure: 'timeout', silence: mentioning('10s') };
 
 async function read(state: SlowCluster) {
   const clock = new VirtualClock();

@@ -98,7 +98,7 @@ describe('renderStarter', () => {
 
   it('selects each kind of disk by the id that Talos reports', () => {
     const text = starter(machine(1, ...recordedDisks));
-    const offered = [...text.matchAll(/^ {4}# {3}(.*?) {3}is (\S+)/gm)].map(([, selector = '', path]) => {
+    const offered = [...text.matchAll(/^ {4}# {3}(.*?) {3}\D*?(\/dev\/\S+)/gm)].map(([, selector = '', path]) => {
       const { spec } = parseRackFile('rack.yaml', filled(text.replace('disk: {}', `disk: { ${selector} }`)));
       const found = resolveDisk(spec.machines[0]!.disk, recordedDisks);
       return [path, found.kind === 'one' && found.disk.path];

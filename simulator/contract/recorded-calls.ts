@@ -15,6 +15,8 @@ export interface RecordedCall {
   /** The fault code; `says` is the node's error message. */
   readonly fault?: string;
   readonly says?: string;
+  /** The node did not respond before the deadline, so there is no message. */
+  readonly isTimeout?: true;
 }
 
 /** Loads one file from `test/recorded/talos/calls`. Numbers with an `n` suffix become bigints. */
@@ -26,19 +28,23 @@ export async function recordedCalls(name: string): Promise<readonly RecordedCall
 }
 
 /** The comparable part of a recorded call: the shape of its response, or its fault code and message with IDs masked. */
-export const outcomeOf = ({ answer, bytes, fault, says = '' }: RecordedCall): object =>
+export const outcomeOf = ({ answer, bytes, fault, isTimeout, says = '' }: RecordedCall): object =>
   fault === undefined
     ? { answer: bytes === undefined ? shapeOf(answer) : bytes }
-    : { fault, says: says.replaceAll(/\d{6,}/g, 'ID') };
+    : { fault, isTimeout, says: says.replaceAll(/\d{6,}/g, 'ID') };
 
 /** The same for a live call. The fault message only has to contain the recorded `says`. */
-export async function liveOutcome(pending: Promise<unknown>, { says = '' }: RecordedCall): Promise<object> {
+export async function liveOutcome(pending: Promise<unknown>, { isTimeout, says = '' }: RecordedCall): Promise<object> {
   try {
     return { answer: typeof (await pending) === 'number' ? await pending : shapeOf(await pending) };
   } catch (thrown) {
     if (!(thrown instanceof Fault)) throw thrown;
     const wanted = says.replaceAll(/\d{6,}/g, 'ID');
     const found = thrown.message.replaceAll(/\d{6,}/g, 'ID');
-    return { fault: thrown.code, says: found.includes(wanted) ? wanted : found };
+    return {
+      fault: thrown.code,
+      isTimeout: isTimeout && thrown.isTimeout,
+      says: found.includes(wanted) ? wanted : found,
+    };
   }
 }

@@ -247,7 +247,7 @@ describe('openTalosReader', () => {
       firmwareMode: 'uefi',
       secureBoot: true,
     });
-    expect(unknown?.map(({ fact }) => fact)).toEqual(['neighbours']);
+    expect(unknown?.map(({ fact }) => fact)).toEqual(['neighbours', 'tpm']);
   });
 
   it.each([

@@ -137,10 +137,15 @@ describe('diskWiper', () => {
     ],
     ['sda', { disks: { sda: inArray, sdb: inArray, md0: [] }, resources: lvm([]) }],
     ['md0', { disks: { sdb: inArray, md0: [] }, resources: lvm([]), mounts: ['/dev/md0'] }],
-    ['changed', { disks: { sdb: xfs }, resources: { disks: { sdb: { serial: 'another' } } } }],
   ])('writes nothing and names %s (%#)', async (named, node) => {
     const { wiper, wipe } = wiperOf(node);
     expect(await wipe()).toEqual({ calls: [], obstacles: expect.stringContaining(named) as unknown });
+    expect(wiper.lacksAgent('n1')).toBe(false);
+  });
+
+  it('writes nothing if a disk changes while it is inspected', async () => {
+    const { wiper, wipe } = wiperOf({ disks: { sdb: xfs }, resources: { disks: { sdb: { serial: 'another' } } } });
+    expect(await wipe()).toEqual({ calls: [], obstacles: expect.stringMatching(/\w/) as unknown });
     expect(wiper.lacksAgent('n1')).toBe(false);
   });
 

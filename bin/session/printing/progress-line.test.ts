@@ -2,6 +2,7 @@ import { Writable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../../core/values/millis.ts';
 import { CliWorld } from '../../../test/fakes/cli-world.ts';
+import { mentioning, mentions } from '../../../test/fakes/mentions.ts';
 import { VirtualClock } from '../../../test/fakes/virtual-clock.ts';
 import { createProgram, leafCommands } from '../../create-program.ts';
 import { runCli } from '../../run-cli.ts';
@@ -76,7 +77,7 @@ describe('ProgressLine', () => {
     });
     await world.clock.sleep(seconds(9));
     line?.close();
-    expect(world.written).toEqual([`err:${erase}Reading: 3 of 10 (2s)`, `err:${erase}`]);
+    expect(world.written).toEqual([mentioning(`err:${erase}Reading`, 3, 10, '2s'), `err:${erase}`]);
   });
 });
 
@@ -100,7 +101,7 @@ describe('every command', () => {
     const foldersIn = () => world.clock.sleep(seconds(3)).then(() => []);
     const slow = Object.assign(world, { out, err, env: { ...world.env, ...env }, foldersIn });
     expect(await runCli(['get', 'racks', '-o', 'json'], slow)).toBe(0);
-    expect(written[0]).toContain(`err:${erase}Running get racks`);
+    expect(written[0]).toMatch(mentions('err:', 'get racks'));
     const json = written.filter((one) => one.startsWith('out:')).map((one) => one.slice(4));
     expect(JSON.parse(json.join(''))).toMatchObject({ items: [] });
   });

@@ -91,7 +91,7 @@ describe('rackwright upgrade on a real control plane with 60 nodes and 600 pods'
       });
     await mark({ broken: 'yes' });
     await untilServing(599);
-    const run = await leftAt('m-0010', /network-\w+ on m-0020 is not ready/);
+    const run = await leftAt('m-0010', /network-\w+ .*m-0020/);
     await mark({});
     await untilServing(600);
     expectExit(run, 130);

@@ -7,10 +7,10 @@
       peerUrls: ["https://10.99.0.11:2380"]
       clientUrls: ["https://10.99.0.11:2379"]
       isLearner: false
-- { call: etcdMembers, fault: talos/unreachable, says: no answer in time }
-- { call: etcdForfeitLeadership, fault: talos/unreachable, says: no answer in time }
-- { call: etcdRemoveMember, of: nobody, fault: talos/unreachable, says: no answer in time }
-- { call: etcdLeave, fault: talos/unreachable, says: no answer in time }
+- { call: etcdMembers, fault: talos/unreachable, isTimeout: true }
+- { call: etcdForfeitLeadership, fault: talos/unreachable, isTimeout: true }
+- { call: etcdRemoveMember, of: nobody, fault: talos/unreachable, isTimeout: true }
+- { call: etcdLeave, fault: talos/unreachable, isTimeout: true }
 - call: etcdStatus
   answer:
     memberId: 3420929696581089811n

@@ -25,4 +25,4 @@
   fault: talos/failed
   says: "failed to forfeit leadership: failed to list etcd members: etcdserver: no leader"
 - { call: etcdMembers, with: { local: true }, seconds: 14.1, fault: talos/failed, says: "etcdserver: no leader" }
-- { call: etcdAlarms, seconds: 15, fault: talos/unreachable, says: no answer in time }
+- { call: etcdAlarms, seconds: 15, fault: talos/unreachable, isTimeout: true }
