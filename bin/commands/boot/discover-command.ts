@@ -6,8 +6,8 @@ import { defaultUki, withStarterOptions } from '../../session/rack/new-rack-file
 import { withBootServerOptions, withSearchOptions } from '../../session/rack/rack-flags.ts';
 
 /** Adds the options of commands that discover machines without a rack file. */
-export const withDiscoverOptions = (command: Command): Command =>
-  withBootServerOptions(withSearchOptions(withStarterOptions(command)))
+export const withDiscoverOptions = (command: Command, kubernetes?: string): Command =>
+  withBootServerOptions(withSearchOptions(withStarterOptions(command, kubernetes)))
     .requiredOption('--interface <name>', 'provisioning network interface')
     .option('--uki <file>', 'Talos image (UKI) to boot; downloaded if the default file does not exist', defaultUki)
     .option('--for <minutes>', 'how long to wait for machines (default: until Ctrl-C)', parseMinutes)

@@ -22,13 +22,16 @@ export interface StarterFlags {
   readonly flux?: string;
 }
 
-/** Adds the options of commands that write a starter rack file. */
-export const withStarterOptions = (command: Command): Command =>
+/**
+ * Adds the options of commands that write a starter rack file. Scripts may rely on the default Kubernetes version, so
+ * only the interactive wizard has a newer one.
+ */
+export const withStarterOptions = (command: Command, kubernetes = 'v1.34.1'): Command =>
   command
     .argument('[rack-file]', 'rack file to create; never overwritten', 'rack.yaml')
     .option('--name <name>', 'cluster name', 'rack-1')
     .option('--talos <version>', 'Talos version', 'v1.13.9')
-    .option('--kubernetes <version>', 'Kubernetes version', 'v1.34.1')
+    .option('--kubernetes <version>', 'Kubernetes version', kubernetes)
     .option('--vip <address>', "control plane VIP: an unused address in the machines' subnet", parseAddress)
     .option('--flux <url>', 'Flux source for the remaining layers: a git URL or oci://…');
 
