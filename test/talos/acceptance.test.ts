@@ -184,6 +184,7 @@ async function bundle(): Promise<void> {
 }
 
 async function bundleUpgrade(): Promise<void> {
+  await rack.disconnect();
   await rack.writeRackFile({ isAirGapped: true, talosVersion: toVersion });
   await expectExit(3, 'upgrade', '--only', 'os', ...unattended);
   await expectExit(0, 'upgrade', '--only', 'os', '--bundle', 'next.bundle', ...unattended);

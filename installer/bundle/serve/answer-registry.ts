@@ -4,9 +4,7 @@ import { ownRegistry } from '../../../core/rack-spec/air-gap.ts';
 import { parseRange } from '../../../pxe/index.ts';
 import { blobsOf, parseName } from '../content.ts';
 import { isManifest } from '../manifests.ts';
-
-/** Each download reads through one buffer of this size. */
-const chunkBytes = 512 * 1024;
+import { sharedChunks } from './shared-chunks.ts';
 
 const apiVersion = { 'Docker-Distribution-API-Version': 'registry/2.0' };
 
@@ -31,6 +29,7 @@ export function registryResponder(
   isFilling: () => boolean = () => false,
 ): (request: HttpRequest) => HttpResponse {
   const blobs = new Map(blobsOf(content.entries).map((blob) => [blob.digest, blob]));
+  const stream = sharedChunks(content);
   const named = content.entries.map((entry) => ({ ...parseName(entry.name), entry }));
   const unknown = (code: string) =>
     isFilling() ? error(503, 'UNAVAILABLE', 'the registry is being filled') : error(404, code, 'not in the bundle');
@@ -66,7 +65,7 @@ export function registryResponder(
         ...(range && { 'Content-Range': `bytes ${start}-${end - 1}/${size}` }),
       },
       ...(method === 'GET' && {
-        body: content.stream(digest, start, end, new Uint8Array(Math.min(chunkBytes, end - start))),
+        body: stream({ digest, size }, start, end),
       }),
     };
   };
