@@ -71,7 +71,7 @@ export function handOffOutcome(rack: Pick<OpenRack, 'accessFiles' | 'memory' | '
     done:
       spec.flux === undefined
         ? `Kubernetes is running${spec.cluster.cni === 'none' ? '; the rack file installs no CNI' : ''}`
-        : `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux?.source) === undefined ? '' : temporarySourceNote}${lacking}`,
+        : `handed off to ${isCozystack(spec) ? 'Cozystack' : 'Flux'}${servedAt(spec.flux.source) === undefined ? '' : temporarySourceNote}${lacking}`,
     next: waitsForPools(rack)
       ? `rackwright storage apply ${file}`
       : `kubectl --kubeconfig ${accessFiles.kubeconfig} get nodes`,

@@ -28,7 +28,7 @@ export const noCluster = defineFault<{ rack: string }>('installer/no-cluster', {
   title: ({ rack }) => `Cluster ${rack} is not in the journal and was not found on the machines`,
   state: () => 'Nothing was started.',
   remedy: () =>
-    'If it exists, import its secrets (rackwright secrets import) and check that a node is reachable. Otherwise run rackwright up to install it.',
+    'If it exists, import its secrets (rackwright secrets import) and check that a node is reachable, or run rackwright adopt if other tools set it up. Otherwise run rackwright up to install it.',
 });
 
 const noKubeconfig = defineFault<{ path: string }>('installer/no-kubeconfig', {

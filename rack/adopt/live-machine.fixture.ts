@@ -1,5 +1,5 @@
 import type { Disk, TalosObservation } from '../../core/machines/machine.ts';
-import { parseMac } from '../../core/values/mac-address.ts';
+import type { MacAddress } from '../../core/values/mac-address.ts';
 import { readConfigFacts } from '../../talos/adopt/index.ts';
 import type { LiveMachine } from './survey.ts';
 
@@ -29,7 +29,7 @@ export function liveMachine(
     unmetConditions: [],
     version: 'v1.13.9',
     bootMark: '',
-    links: [{ name: 'eth0', mac: parseMac(macOf(address))!, isUp: true, isPhysical: true }],
+    links: [{ name: 'eth0', mac: macOf(address) as MacAddress, isUp: true, isPhysical: true }],
     addresses: [{ link: 'eth0', cidr: `${address}/24` }],
     disks: [diskOf(address)],
     systemDisk: 'nvme0n1',

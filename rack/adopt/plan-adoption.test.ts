@@ -199,6 +199,6 @@ it.each([
 ])('refuses with %s and names %s', async (code, name, other) => {
   await expect(adopt([running('cp-1'), other()])).rejects.toMatchObject({
     code,
-    message: expect.stringContaining(name),
+    message: expect.stringContaining(name) as string,
   });
 });

@@ -36,5 +36,5 @@ it.each([
   ],
 ])('refuses a problem at %s', async (path, text) => {
   const { code, places } = await refusalOf(text);
-  expect([code, places?.[0]?.path]).toEqual(['installer/rack-file-invalid', expect.stringContaining(path)]);
+  expect([code, places[0]?.path]).toEqual(['installer/rack-file-invalid', expect.stringContaining(path)]);
 });

@@ -79,8 +79,8 @@ describe.each(releases)('Talos $runs', ({ release, runs }) => {
     expect(answer.patches.map(({ ours }) => ours)).toEqual(configs);
     expect(answer.configs.map(({ loadError, errors }) => [loadError, ...errors].join(''))).toEqual(['', '']);
     expect(installs.map(readConfigFacts)).toMatchObject([
-      { role: 'controlplane', hostname: expect.stringMatching(/^cp-2\b/) },
-      { role: 'worker', hostname: expect.stringMatching(/^w-2\b/), staticAddresses: ['10.0.0.22'], vips: [] },
+      { role: 'controlplane', hostname: expect.stringMatching(/^cp-2\b/) as string },
+      { role: 'worker', hostname: expect.stringMatching(/^w-2\b/) as string, staticAddresses: ['10.0.0.22'], vips: [] },
     ]);
     expect(installs[0]).toContain('DISK12');
 

@@ -9,7 +9,9 @@ export function isSameValue(node: unknown, value: unknown): boolean {
       isSeq(node) && node.items.length === value.length && value.every((one, at) => isSameValue(node.items[at], one))
     );
   if (typeof value !== 'object')
-    return isAbsent(node) ? value === '' : isScalar(node) && textOf(node) === `${value as string}`;
+    return isAbsent(node)
+      ? value === ''
+      : isScalar(node) && textOf(node) === String(value as string | number | boolean);
   const entries = new Map(Object.entries(value));
   return (
     isMap(node) &&
