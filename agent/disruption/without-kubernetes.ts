@@ -1,18 +1,20 @@
-import { defineFault, faultFrom } from '../../core/fault.ts';
+import { defineFault, type Fault, faultFrom } from '../../core/fault.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import type { Proposal } from '../../rack/run/operate.ts';
 
-const kubernetesUnknown = defineFault<{ names: string }>('agent/kubernetes-unknown', {
+const kubernetesUnknown = defineFault<{ names: string; why?: string | undefined }>('agent/kubernetes-unknown', {
   kind: 'environment',
   exitCode: 6,
-  title: ({ names }) => `Cannot tell whether Kubernetes is down: its API gave no definite answer on ${names}`,
+  title: ({ names, why }) =>
+    `Cannot tell whether Kubernetes is down: its API gave no definite answer on ${names}${why === undefined ? '' : `: ${why}`}`,
   state: () => 'The operation stopped here, because it would skip the drain if Kubernetes were down.',
   remedy: () =>
-    'Run the same command again with a longer --timeout. If you have verified that Kubernetes is down, add --without-kubernetes.',
+    'Fix the kubeconfig or the route to the API, or run the same command again with a longer --timeout. If you have verified that Kubernetes is down, add --without-kubernetes.',
 });
 
-type ApiState = 'ready' | 'not-ready' | 'refused' | 'timeout';
+/** A fault is a failure that says nothing about the server, such as an expired kubeconfig. */
+type ApiState = 'ready' | 'not-ready' | 'refused' | 'no-route' | 'timeout' | Fault;
 type EtcdState = 'voting' | 'not-voting' | 'timeout';
 
 /**
@@ -31,20 +33,30 @@ export async function isKubernetesReachable({ cluster, options }: OpenRack): Pro
   );
   // The VIP may be moving to another control plane. The steps wait for it.
   if (servers.includes('ready')) return true;
-  if ([atEndpoint, ...servers].every((state) => state === 'refused')) return false;
+  // An address without a route counts as down only if a refusal shows that this computer reaches the network.
+  const states = [atEndpoint, ...servers];
+  if (servers.includes('refused') && states.every((one) => one === 'refused' || one === 'no-route')) return false;
   const members = await Promise.all(controlPlanes.map((entry) => etcdStateOf(entry, cluster, signal)));
   const mayVote = members.filter((state) => state !== 'not-voting').length;
   if (!members.includes('voting') && mayVote <= controlPlanes.length / 2) return false;
   if (servers.some((state, at) => state === 'timeout' && members[at] === 'voting')) return true;
   const unclear = controlPlanes.filter((_, at) => servers[at] !== 'refused').map(({ name }) => name);
-  throw kubernetesUnknown({ names: unclear.join(', ') || 'the cluster endpoint' });
+  const failure = states.find((one) => typeof one !== 'string')?.message;
+  const why = failure ?? (servers.every((one) => one === 'no-route') ? 'there is no route to it' : undefined);
+  throw kubernetesUnknown({ names: unclear.join(', ') || 'the cluster endpoint', why });
 }
 
 const apiStateOf = (isReady: Promise<boolean>): Promise<ApiState> =>
   isReady.then(
     (ready) => (ready ? 'ready' : 'not-ready'),
-    (thrown: unknown) => (faultFrom(thrown).isTimeout ? 'timeout' : 'refused'),
+    (thrown: unknown) => stateAfter(faultFrom(thrown)),
   );
+
+function stateAfter(fault: Fault): ApiState {
+  if (fault.isTimeout) return 'timeout';
+  if (fault.code !== 'kube/unreachable' || /certificate|ENOTFOUND|EAI_AGAIN/i.test(fault.message)) return fault;
+  return /E(HOST|NET)UNREACH/.test(fault.message) ? 'no-route' : 'refused';
+}
 
 async function etcdStateOf(
   entry: MachineSpec,
