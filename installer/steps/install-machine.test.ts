@@ -54,6 +54,7 @@ function step(
   observation: TalosObservation,
   more: {
     approved?: string;
+    disk?: MachineSpec['disk'];
     clock?: VirtualClock;
     schematic?: string;
     refused?: Fault;
@@ -65,7 +66,7 @@ function step(
   for (const line of more.log ?? []) heard.hear(line);
   let now: TalosObservation | Fault = observation;
   const { check, apply } = installMachine({
-    entry,
+    entry: { ...entry, disk: more.disk ?? entry.disk },
     talosVersion: 'v1.13.9',
     ...(more.schematic === undefined ? {} : { schematic: more.schematic }),
     approved: (more.approved ?? 'serial S1') as DiskId,
@@ -104,6 +105,16 @@ describe('installMachine', () => {
       reason: mentioning('10.0.0.200'),
       memory: { bootMark: 'boot-1', disk: 'serial S1', macs: '52:54:00:00:00:01', version: 'v1.13.9' },
     });
+  });
+
+  it('waits until both members of a mirrored system disk have been probed', async () => {
+    const mirrored = { disk: { serial: 'S1', mirror: { serial: 'S2' } }, approved: 'RAID of serial S1 + serial S2' };
+    const disks = [disk('sda', 'S1'), { ...disk('sdb', 'S2'), isUnprobed: true }];
+    expect(await step({ ...maintenance, disks }, mirrored).check(never)).toMatchObject({
+      kind: 'blocked',
+      reason: mentioning('/dev/sdb'),
+    });
+    expect(await step(maintenance, mirrored).check(never)).toMatchObject({ kind: 'todo' });
   });
 
   it('refuses a machine that a preflight check blocked, but is done if it is already installed', async () => {

@@ -1,5 +1,5 @@
 import { Fault, faultFrom } from '../../core/fault.ts';
-import { identityMacs, type TalosObservation } from '../../core/machines/machine.ts';
+import { identityMacs, type TalosObservation, writtenDisks } from '../../core/machines/machine.ts';
 import type { Gate } from '../../core/plan/gate.ts';
 import { blocked, defineStep, done, type Step, type StepHistory, todo, type Verdict } from '../../core/plan/step.ts';
 import type { Clock } from '../../core/ports.ts';
@@ -97,9 +97,8 @@ export function installMachine(options: InstallMachine): Step {
     if (resolution.kind === 'none') return blocked('no disk matches its selector yet');
     const now = resolution.kind === 'one' ? resolution.id : resolution.kind;
     if (now !== approved) throw diskChanged({ name, approved: approved ?? 'none', now });
-    if (resolution.kind === 'one' && resolution.disk.isUnprobed) {
-      return blocked(`the contents of ${resolution.disk.path} have not been probed yet`);
-    }
+    const unprobed = resolution.kind === 'one' && writtenDisks(resolution.disk).find(({ isUnprobed }) => isUnprobed);
+    if (unprobed) return blocked(`the contents of ${unprobed.path} have not been probed yet`);
     // The firmware may boot from any interface, including the one in the rack file if Talos did not report it.
     const macs = [...new Set([...(entry.mac === undefined ? [] : [entry.mac]), ...identityMacs({ links })])];
     const memory = { ...encodeMachineSnapshot({ bootMark, disk: approved, macs }), version: talosVersion };
