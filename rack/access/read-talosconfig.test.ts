@@ -69,6 +69,24 @@ describe('talosconfigReader', () => {
     await expect(reader(choice, texts)()).rejects.toMatchObject({ code });
   });
 
+  it.each([
+    ['another endpoint', 'other.example', 'lab'],
+    ['the same endpoint, as after a reinstall', 'lab.example', 'current'],
+  ])('weighs the named context against a current one with another CA and %s', async (_, endpoint, expected) => {
+    const ports = { clock: start, random: trueRandom };
+    const contextOf = async (of: TalosSecrets, at: string) => {
+      const { ca, cert, key } = await createClientKeys(of, { roles: ['os:admin'], hours: 1 }, ports);
+      const encoded = Object.entries({ ca, crt: cert, key }).map(([name, pem]) => [name, btoa(pem)]);
+      return { endpoints: [at], nodes: ['10.0.0.11'], ...Object.fromEntries(encoded) };
+    };
+    const contexts = {
+      lab: await contextOf(secrets, 'lab.example'),
+      current: await contextOf(await createSecrets(ports), endpoint),
+    };
+    const read = reader({ defaults: ['/a'] }, { '/a': JSON.stringify({ context: 'current', contexts }) });
+    expect((await read())?.context).toBe(expected);
+  });
+
   it('reads the roles from the certificate', async () => {
     const read = reader({ path: '/a' }, { '/a': await talosconfig({ lab: 'a' }, ['os:reader', 'os:etcd:backup']) });
     expect((await read())?.roles.toSorted()).toEqual(['os:etcd:backup', 'os:reader']);

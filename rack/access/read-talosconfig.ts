@@ -97,10 +97,15 @@ async function findLogin(choice: TalosconfigChoice, files: Pick<Files, 'readText
 
 /** Finds the context that names an address of the cluster, preferring the current one, or else has its name. */
 function contextOf(spec: NonNullable<TalosconfigChoice['spec']>, { context, contexts }: Talosconfig) {
-  const own = new Set([parseEndpoint(apiEndpoint(spec)).address, ...spec.machines.map(({ address }) => address)]);
+  const addresses = new Set([parseEndpoint(apiEndpoint(spec)).address, ...spec.machines.map(({ address }) => address)]);
   const matching = contexts
-    .filter(({ endpoints, nodes }) => [...endpoints, ...nodes].some((one) => own.has(parseEndpoint(one).address)))
+    .filter(({ endpoints, nodes }) => [...endpoints, ...nodes].some((one) => addresses.has(parseEndpoint(one).address)))
     .map(({ name }) => name);
   const named = contexts.find(({ name }) => name === spec.name)?.name;
-  return [context, named].find((name) => name !== undefined && matching.includes(name)) ?? matching[0] ?? named;
+  const [current, own] = [context, named].map((wanted) => contexts.find(({ name }) => name === wanted));
+  // Two sites can use the same node addresses behind different endpoints.
+  const isOtherSite =
+    current?.keys?.ca !== own?.keys?.ca && !current?.endpoints.some((one) => own?.endpoints.includes(one));
+  const preferred = isOtherSite ? [named, context] : [context, named];
+  return preferred.find((name) => name !== undefined && matching.includes(name)) ?? matching[0] ?? named;
 }
