@@ -30,6 +30,7 @@ const readOnlyCalls: ReadonlySet<string> = new Set([
   'EtcdSnapshot',
   'EtcdDowngradeValidate',
   'ImageList',
+  'Mounts',
   'Dmesg',
   'Logs',
   'Read',

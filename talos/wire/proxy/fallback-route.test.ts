@@ -56,6 +56,9 @@ async function serve(name: string): Promise<Node> {
     demandsClientCertificate: true,
     machine: {
       version: handle('Version', (tag) => create(method.version.output, { messages: [{ version: { tag } }] })),
+      mounts: handle('Mounts', (filesystem) =>
+        create(method.mounts.output, { messages: [{ stats: [{ filesystem }] }] }),
+      ),
       reboot: handle('Reboot', (actorId) => create(method.reboot.output, { messages: [{ actorId }] })),
     },
   });
@@ -120,6 +123,12 @@ describe('a machine that cannot be dialled', () => {
     const { client, used, other } = await proxiedClient();
     used.onProxied = 'crash';
     expect(await answerer(client)).toBe(other);
+  });
+
+  it('has its mounts read again if the control plane goes down meanwhile', async () => {
+    const { client, used, other } = await proxiedClient();
+    Object.assign(used, { onProxied: 'crash', only: 'Mounts' });
+    expect(await client.mountSources()).toEqual([other]);
   });
 
   it('gets a reboot once if its control plane went down before', async () => {
