@@ -11,7 +11,7 @@ export function isSameValue(node: unknown, value: unknown): boolean {
   if (typeof value !== 'object')
     return isAbsent(node)
       ? value === ''
-      : isScalar(node) && textOf(node) === String(value as string | number | boolean);
+      : isScalar(node) && textOf(node) === (typeof value === 'string' ? value : JSON.stringify(value));
   const entries = new Map(Object.entries(value));
   return (
     isMap(node) &&
