@@ -14,7 +14,7 @@ export interface Upstream {
 
 /**
  * Starts Distribution with token authentication. Its front limits the rate of some requests and redirects blobs to a
- * storage host, which fails the first request for each blob: with status 503, or by closing the connection halfway.
+ * storage host, which answers some first requests with status 503, and closes the connection halfway through a large blob.
  */
 export async function startUpstream(opened: AsyncDisposableStack): Promise<Upstream> {
   const listen = async (handler: RequestListener) => {
@@ -44,7 +44,8 @@ export async function startUpstream(opened: AsyncDisposableStack): Promise<Upstr
     if (isFirst && seen.size % 16 === 1) return void response.writeHead(503).end();
     void relay(url, { range, authorization: 'Bearer storage' }).then(({ status, headers, bytes }) => {
       response.writeHead(status, headers);
-      if (!isFirst || seen.size % 16 !== 2) return response.end(bytes);
+      // Of a small blob, the client may not have stored a byte when the connection closes.
+      if (bytes.length < 2 ** 20 || happened.has('cut')) return response.end(bytes);
       happened.add('cut');
       return response.write(bytes.subarray(0, bytes.length / 2), () => response.socket?.destroySoon());
     });
