@@ -20,6 +20,22 @@ describe('a maintenance window', () => {
     expect(isInWindow({ from: 60, to: 120 }, at(1, 30))).toBe(true);
   });
 
+  it('rejects unknown days and time zones', () => {
+    for (const wrong of ['Mo 22:00-04:00', 'Mon, 22:00-04:00', 'Mon-Tue-Wed 22:00-04:00', '22:00-04:00 Mars/Olympus'])
+      expect(parseWindow(wrong)).toBeUndefined();
+  });
+
+  it.each([
+    ['Friday night', '2026-12-18T21:00Z', true],
+    ['the morning after it opened on Monday', '2026-12-22T02:59Z', true],
+    ['Friday morning, because it did not open on Thursday', '2026-12-18T01:00Z', false],
+    ['Tuesday night', '2026-12-22T21:00Z', false],
+    ['21:00 in winter', '2026-12-18T20:00Z', false],
+    ['the same UTC time in summer', '2026-07-17T20:00Z', true],
+  ])('with days and a time zone, on %s', (_when, time, isOpen) => {
+    expect(isInWindow(parseWindow('Fri-Mon 22:00-04:00 Europe/Berlin')!, new Date(time))).toBe(isOpen);
+  });
+
   it('blocks a machine that has not started, but not one that has', async () => {
     const step = (wasStarted: boolean) =>
       waitForMaintenanceWindow({

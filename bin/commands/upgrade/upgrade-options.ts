@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander';
 import type { UpgradePace } from '../../../agent/index.ts';
-import { parseWindow, type TimeWindow } from '../../../core/values/time-window.ts';
+import { parseWindow, type TimeWindow, windowExample } from '../../../core/values/time-window.ts';
 import { collect, collectGate, parseCount, parseMinutes, parseReason } from '../../session/parse-options.ts';
 
 /** Options that accept downtime while a machine is down. Each takes a reason, which is recorded in the journal. */
@@ -32,7 +32,7 @@ export const upgradeOptions = (): readonly Option[] => [
   ),
   new Option(
     '--window <times>',
-    'maintenance window in local time, e.g. 22:00-04:00; no machine is started outside it',
+    'maintenance window, e.g. 22:00-04:00 (local time) or "Mon-Fri 22:00-04:00 Europe/Berlin"; no machine is started outside it',
   ).argParser(parseWindowOption),
   new Option('--stage', 'only pre-pull the installer image on every machine').default(false),
   new Option(
@@ -71,7 +71,7 @@ export const upgradeOptions = (): readonly Option[] => [
 
 function parseWindowOption(text: string): TimeWindow {
   const window = parseWindow(text);
-  if (window === undefined) throw new InvalidArgumentError('must be a time range such as 22:00-04:00');
+  if (window === undefined) throw new InvalidArgumentError(`must be a time range such as ${windowExample}`);
   return window;
 }
 
