@@ -76,7 +76,9 @@ describe('the command line', () => {
   it('takes the rack file as an optional last argument', () => {
     for (const { command, path } of leafCommands(create())) {
       // Only further rack files may follow it.
-      const names = command.registeredArguments.map((argument) => argument.name()).filter((name) => name !== 'more-rack-files');
+      const names = command.registeredArguments
+        .map((argument) => argument.name())
+        .filter((name) => name !== 'more-rack-files');
       if (names.includes('rack-file')) expect([path, names.indexOf('rack-file')]).toEqual([path, names.length - 1]);
       expect(command.registeredArguments.filter((one) => one.name() === 'rack-file' && one.required)).toEqual([]);
     }

@@ -6,6 +6,7 @@ import { addCertsCommand } from './commands/access/certs-command.ts';
 import { addSecretsCommand } from './commands/access/secrets-command.ts';
 import { addAgentCommand } from './commands/backup/agent-command.ts';
 import { addBackupCommand } from './commands/backup/backup-command.ts';
+import { addClusterAgentCommand } from './commands/backup/cluster-agent-command.ts';
 import { addDrillCommand } from './commands/backup/drill-command.ts';
 import { addAssetsCommand } from './commands/boot/assets-command.ts';
 import { addBootCommand } from './commands/boot/boot-command.ts';
@@ -104,6 +105,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, AddCommand>>>> = {
     backup: addBackupCommand,
     drill: addDrillCommand,
     agent: addAgentCommand,
+    'cluster-agent': addClusterAgentCommand,
   },
   'Storage, platform and tenants': {
     storage: addStorageCommand,

@@ -2,11 +2,12 @@ import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { StampedEvent } from '../core/event.ts';
 import type { RackState } from '../core/rack-state.ts';
 import { parseTimestamp } from '../core/values/timestamp.ts';
-import { stateGauges } from './state-gauges.ts';
+import { type AgentState, agentGauges, stateGauges } from './state-gauges.ts';
 
 export interface Metrics {
   show(event: StampedEvent): void;
   readonly setState: (state: RackState) => void;
+  readonly setAgent: (state: AgentState) => void;
   /** Renders the metrics in the Prometheus text format, with its content type. */
   render(): Promise<{ readonly contentType: string; readonly text: string }>;
 }
@@ -61,10 +62,12 @@ export function createMetrics(): Metrics {
   const exit = new Gauge({ name: 'rackwright_run_exit_code', help: 'Exit code of the finished run', registers });
 
   // Registered on first use: a command that does not monitor the rack must not report it as idle.
+  let setAgent: Metrics['setAgent'] | undefined;
   let setState: Metrics['setState'] | undefined;
 
   return {
     setState: (state) => (setState ??= stateGauges(registry))(state),
+    setAgent: (state) => (setAgent ??= agentGauges(registry))(state),
     show(event) {
       switch (event.type) {
         case 'boot.asked':

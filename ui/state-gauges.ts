@@ -29,3 +29,26 @@ export function stateGauges(registry: Registry): (state: RackState) => void {
     }
   };
 }
+
+export interface AgentState {
+  readonly isLeader: boolean;
+  /** The phase of the Operation. */
+  readonly phase?: string;
+}
+
+/** Registers the gauges of a replica of the cluster agent, and returns a function that replaces their values. */
+export function agentGauges(registry: Registry): (state: AgentState) => void {
+  const registers = [registry];
+  const leader = new Gauge({ name: 'rackwright_agent_leader', help: 'Whether this replica is the leader', registers });
+  const phases = new Gauge({
+    name: 'rackwright_operation_phase',
+    help: 'The phase of the Operation',
+    labelNames: ['phase'],
+    registers,
+  });
+  return ({ isLeader, phase }) => {
+    leader.set(Number(isLeader));
+    phases.reset();
+    if (phase !== undefined) phases.set({ phase }, 1);
+  };
+}

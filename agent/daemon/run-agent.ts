@@ -3,6 +3,7 @@ import type { RackState } from '../../core/rack-state.ts';
 import type { StatusLine } from '../../core/status-line.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import { clusterAccess } from '../../rack/access/cluster-access.ts';
+import { hasRole, rolesFor } from '../../rack/access/require-role.ts';
 import type { RackOptions, RackPorts } from '../../rack/run/open-rack.ts';
 import type { DrillPorts } from '../etcd/backup/drill/drill-restore.ts';
 import { checkStatus, type StatusJob } from '../status/check-status.ts';
@@ -21,7 +22,9 @@ export interface AgentOptions {
     readonly place: Pick<RackOptions, 'rackFile' | 'stateDirectory' | 'identityPath' | 'bucketLogin'>;
   }>;
   /** Receives the result of each poll. */
-  readonly onState: (state: RackState, lines: readonly StatusLine[]) => void;
+  readonly onState: (state: RackState, lines: readonly StatusLine[]) => void | Promise<void>;
+  /** Lengthens the poll interval in a large rack. */
+  readonly pollTimePerMachine?: Millis;
   readonly emit: Emit;
   readonly signal: AbortSignal;
 }
@@ -35,7 +38,10 @@ const driftCheckInterval: Millis = minutes(60);
  * Monitors the cluster and takes backups until the signal aborts. It takes no lock and changes nothing on any machine,
  * so it keeps running during an operation.
  */
-export async function runAgent({ load, onState, emit, signal }: AgentOptions, ports: AgentPorts): Promise<void> {
+export async function runAgent(
+  { load, onState, pollTimePerMachine, emit, signal }: AgentOptions,
+  ports: AgentPorts,
+): Promise<void> {
   const { clock } = ports;
   let drift: readonly StatusLine[] = [];
   let comparedAt: Millis | undefined;
@@ -47,15 +53,17 @@ export async function runAgent({ load, onState, emit, signal }: AgentOptions, po
     const lines = await checkStatus({ ...job, onFacts: (read) => (facts = read) }, ports);
     if (facts === undefined) return lines;
     const state = rackStateOf(facts);
+    const login = job.secrets.login();
+    const canReadConfigs = login === undefined || hasRole(login, rolesFor.admin);
     // An operation is removing the drift. It is compared again as soon as the operation ends.
-    if (state.isOperationRunning) comparedAt = undefined;
+    if (state.isOperationRunning || !canReadConfigs) comparedAt = undefined;
     else if (comparedAt === undefined || clock.monotonic() - comparedAt >= driftCheckInterval) {
       const differences = await checkDrift({ ...job, stateDirectory: place.stateDirectory }, ports);
       drift = driftLines(differences, `rackwright diff ${job.typed.rackFile}`, drift);
       comparedAt = clock.monotonic();
     }
     const all = [...withoutPlannedDowntime(lines, facts), ...drift];
-    onState(state, all);
+    await onState(state, all);
     return all;
   };
   const notify = async (problems: readonly StatusLine[]) => {
@@ -73,7 +81,14 @@ export async function runAgent({ load, onState, emit, signal }: AgentOptions, po
     return { options: { ...place, emit }, ports, cluster, secrets: job.secrets };
   };
   await Promise.all([
-    watchCluster({ poll, notify, emit, clock, signal }),
+    watchCluster({
+      poll,
+      notify,
+      minInterval: () => (pollTimePerMachine ?? 0) * (last?.job.spec.machines.length ?? 0),
+      emit,
+      clock,
+      signal,
+    }),
     scheduleBackups(openForBackup, { emit, signal }, ports),
   ]);
 }

@@ -2,7 +2,7 @@ import type { Emit } from '../../core/event.ts';
 import { faultFrom } from '../../core/fault.ts';
 import type { Clock } from '../../core/ports.ts';
 import type { StatusLine } from '../../core/status-line.ts';
-import { type Millis, seconds } from '../../core/values/millis.ts';
+import { type Millis, millis, seconds } from '../../core/values/millis.ts';
 import { isProblem } from '../status/evaluate-status.ts';
 import { debounceProblems, diffProblems } from './debounce-problems.ts';
 
@@ -14,6 +14,8 @@ export interface WatchCluster {
   readonly poll: () => Promise<readonly StatusLine[]>;
   /** Receives all current problems on each poll, and works out itself which ones it has not delivered yet. */
   readonly notify?: ((problems: readonly StatusLine[]) => Promise<void>) | undefined;
+  /** A lower limit for the time between polls, in milliseconds. */
+  readonly minInterval?: () => number;
   readonly emit: Emit;
   readonly clock: Pick<Clock, 'sleep'>;
   readonly signal: AbortSignal;
@@ -23,7 +25,7 @@ export interface WatchCluster {
  * Polls the cluster until the signal aborts, and reports problems as they start and are resolved. External failures are
  * reported as events, never thrown.
  */
-export async function watchCluster({ poll, notify, emit, clock, signal }: WatchCluster): Promise<void> {
+export async function watchCluster({ poll, notify, minInterval, emit, clock, signal }: WatchCluster): Promise<void> {
   let shown: readonly StatusLine[] = [];
   let before: readonly StatusLine[] | undefined;
   let lastWebhookError: string | undefined;
@@ -45,7 +47,7 @@ export async function watchCluster({ poll, notify, emit, clock, signal }: WatchC
       lastWebhookError = problem;
     }
     before = now;
-    await clock.sleep(pollInterval, signal);
+    await clock.sleep(millis(Math.max(pollInterval, minInterval?.() ?? 0)), signal);
   }
 }
 

@@ -31,6 +31,8 @@ export interface StatusJob {
   readonly typed: CommandPaths;
   /** Returns the PID of the process that is working on the rack, if any. */
   readonly writerOf: () => Promise<number | undefined>;
+  /** Used instead of an admin kubeconfig. */
+  readonly kubeconfig?: () => Promise<string>;
   /** Receives the facts behind the status lines. */
   readonly onFacts?: (facts: ClusterFacts) => void;
 }
@@ -44,7 +46,7 @@ const warnDays = 30;
  * secrets.
  */
 export async function checkStatus(
-  { spec, secrets, accessFiles, journalPath, typed, writerOf, onFacts }: StatusJob,
+  { spec, secrets, accessFiles, journalPath, typed, writerOf, kubeconfig, onFacts }: StatusJob,
   ports: {
     readonly files: Files;
     readonly largeFiles: Pick<LargeFiles, 'list'>;
@@ -58,7 +60,7 @@ export async function checkStatus(
   const rotation = secrets.login() === undefined ? await secrets.rotation() : undefined;
   // Only control planes are queried more than once.
   const pool = rackPool(spec, secrets, { maxIdle: 16 });
-  const issue = temporaryKubeconfig(spec, secrets, ports);
+  const issue = kubeconfig ?? temporaryKubeconfig(spec, secrets, ports);
   // A temporary kubeconfig comes first: the one next to the rack file may be missing or expired.
   const files = { readText: async (path: string) => (await issue()) ?? ports.files.readText(path) };
   const cluster = clusterAccess({ spec, secrets, accessFiles, files, pool });

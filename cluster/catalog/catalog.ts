@@ -1,6 +1,7 @@
 import { certManager } from './cert-manager/cert-manager.ts';
 import { cilium } from './cilium/cilium.ts';
 import { clickhouseOperator } from './clickhouse-operator/clickhouse-operator.ts';
+import { clusterAgent } from './cluster-agent/cluster-agent.ts';
 import { clusterApi } from './cluster-api/cluster-api.ts';
 import type { Component } from './component.ts';
 import { etcdOperator } from './etcd-operator/etcd-operator.ts';
@@ -53,6 +54,7 @@ export const catalog: readonly Component[] = [
   localLvm,
   localZfs,
   nodeAgent,
+  clusterAgent,
   metallb,
   multus,
   ingressNginx,

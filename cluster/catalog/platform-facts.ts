@@ -4,6 +4,7 @@ import { defaultPool } from '../../core/rack-spec/keys/storage.ts';
 import { type PoolOwner, type PoolSpec, poolsOf } from '../../core/rack-spec/pools-of.ts';
 import type { MachineSpec, RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { type Pins, pinsOf } from '../charts/pins.ts';
+import { type AgentObjects, agentObjects } from './cluster-agent/agent-objects.ts';
 import { type ImageMirror, mirrorsForTenants } from './image-mirrors.ts';
 import { machineSubnets } from './machine-subnets.ts';
 
@@ -41,6 +42,7 @@ export interface PlatformFacts {
   readonly hasLinstorTls?: true;
   /** The node agent image. */
   readonly agentImage: string | undefined;
+  readonly clusterAgent: AgentObjects;
   /** Address ranges for LoadBalancer Services. */
   readonly serviceAddresses: readonly string[];
   /** The chart mirror, if charts are not fetched from upstream. */
@@ -101,6 +103,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     copies: spec.storage?.replicas ?? 3,
     ...(platform?.linstorTls ? { hasLinstorTls: true } : {}),
     agentImage: spec.nodeAgent,
+    clusterAgent: agentObjects(spec),
     serviceAddresses: platform?.serviceAddresses ?? [],
     mirror: platform?.source,
     imageMirrors: mirrorsForTenants(spec),

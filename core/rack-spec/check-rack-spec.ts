@@ -2,6 +2,7 @@ import { checkOverlaps, checkPorts, checkSubnet, checkUniqueness } from './check
 import { checkAirGap } from './checks/check-air-gap.ts';
 import { checkBoot } from './checks/check-boot.ts';
 import { checkBootMethod } from './checks/check-boot-method.ts';
+import { checkClusterAgent } from './checks/check-cluster-agent.ts';
 import { checkConfigBase } from './checks/check-config-base.ts';
 import { checkEncryption, checkImages } from './checks/check-images.ts';
 import { checkClasses, checkControlPlane, checkNetworks, checkNodeSubnets } from './checks/check-machines.ts';
@@ -40,6 +41,7 @@ const checks = [
   checkVirtualMedia,
   checkPools,
   checkStorageSettings,
+  checkClusterAgent,
 ];
 
 /**

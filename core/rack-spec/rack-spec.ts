@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { airGapSettings } from './keys/air-gap.ts';
 import { backupSettings } from './keys/backups.ts';
 import { bootSettings, type MachineBoot } from './keys/boot.ts';
+import { clusterAgentSettings } from './keys/cluster-agent.ts';
 import { type ConfigPatchSpec, layeredPatches } from './keys/config-patch.ts';
 import type { DiskMatch, DiskSelector } from './keys/disk-selector.ts';
 import { egress } from './keys/egress.ts';
@@ -159,6 +160,9 @@ export const rackShape = z.strictObject({
   hooks: z.array(hook).optional().describe('Programs or URLs to call before or after machines are changed.'),
   alerts: alertSettings.optional().describe('Alerts to silence while machines are changed.'),
   agent: agentSettings.optional().describe('Notifications sent by rackwright agent.'),
+  clusterAgent: clusterAgentSettings
+    .optional()
+    .describe('The agent that runs in the cluster and upgrades it from git.'),
   secrets: sharedSecretsSettings.optional().describe('Who can decrypt the cluster secrets, and where they are stored.'),
   backups: backupSettings.optional().describe('etcd backup schedule, destination and retention.'),
   platform: platformSettings
@@ -219,6 +223,8 @@ export interface MachineSpec {
 /** The rack file with classes merged into the machines. */
 export interface RackSpec extends Omit<RackFileSpec, 'machines'> {
   readonly machines: readonly MachineSpec[];
+  /** With `clusterAgent`: the rack file as the spec of a Rack resource; see rack/file/desired-state.ts. */
+  readonly desiredState?: Readonly<Record<string, unknown>>;
 }
 
 export type FluxSource = NonNullable<NonNullable<RackSpec['flux']>['source']>;

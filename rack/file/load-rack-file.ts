@@ -5,6 +5,7 @@ import { subnetsOf } from '../../core/rack-spec/rack-network.ts';
 import { type RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { isInSubnet } from '../../core/values/ipv4.ts';
 import { selectorProblem } from './classes/class-selector.ts';
+import { desiredStateOf } from './desired-state.ts';
 import { loadHostAccess } from './load-host-access.ts';
 import { loadPatches } from './load-patches.ts';
 import type { SecretSources } from './load-variables.ts';
@@ -39,8 +40,10 @@ export async function loadRackFile(
   const patched = await loadPatches({ parsed, document, directory }, files, secrets);
   const access = await loadHostAccess({ ...parsed, spec: patched.spec }, directory, files, secrets);
   const { spec, problems: ofValues } = await loadPlatformValues(withRegistrySecrets(access.spec), directory, files);
+  const { problems: ofAgent = [], ...forAgent } =
+    spec.clusterAgent === undefined ? {} : desiredStateOf(document.values, access.spec);
   const problems = [
-    ...ofValues.map(({ path, message }) => ({ place: document.place(path), message })),
+    ...[...ofValues, ...ofAgent].map(({ path, message }) => ({ place: document.place(path), message })),
     ...patched.problems,
     ...access.problems,
   ];
@@ -64,7 +67,7 @@ export async function loadRackFile(
     ...new Set([...patched.missing, ...access.missing]),
     ...(findings?.warnings ?? []),
   ];
-  return withAirGap({ ...parsed, spec: withPlatformPatches(spec), warnings });
+  return withAirGap({ ...parsed, spec: { ...withPlatformPatches(spec), ...forAgent }, warnings });
 }
 
 const gatewayWarnings = (spec: RackSpec): string[] =>

@@ -1,3 +1,4 @@
+import { withClusterAgent } from '../../cluster/catalog/cluster-agent/with-cluster-agent.ts';
 import { withNodeAgent } from '../../cluster/index.ts';
 import type { SourceLocation } from '../../core/fault.ts';
 import { rackSpecSchema } from '../../core/rack-spec/check-rack-spec.ts';
@@ -31,7 +32,7 @@ export const parseRackFile = (file: string, text: string): RackFile => parseRack
 export function parseRackDocument(document: RackDocument): RackFile {
   const { file, place, problems, source } = document;
   if (problems.length > 0) throw invalidRackFileFault(file, problems);
-  const spec = withRequiredExtensions(withNodeAgent(parseValues(document)));
+  const spec = withRequiredExtensions(withClusterAgent(withNodeAgent(parseValues(document))));
   const platform = platformProblems(spec).map(({ path, message }) => ({ place: place(path), message }));
   if (platform.length > 0) throw invalidRackFileFault(file, platform);
   // Inline patches keep their source text, because Talos parses some scalars differently from a YAML 1.2 parser.

@@ -11,7 +11,7 @@ const sopsFailed = defineFault<{ file: string; why: string }>('installer/sops-fa
 });
 
 /** Whether YAML or JSON text has the metadata that sops adds. */
-const isSopsEncrypted = (text: string): boolean => /^(sops|\s*"sops"):/m.test(text) && text.includes('ENC[');
+export const isSopsEncrypted = (text: string): boolean => /^(sops|\s*"sops"):/m.test(text) && text.includes('ENC[');
 
 /** Commands that watch the rack file load it repeatedly, and a key may need a touch or a network call. */
 const decrypted = new Map<string, string>();

@@ -119,6 +119,13 @@ export interface RackOptions {
   readonly gateOverrides?: GateOverrides;
   /** The operator has verified that Kubernetes is down, so a timeout of its API counts as an outage. */
   readonly withoutKubernetes?: boolean;
+  /**
+   * The run is the cluster agent's. No step starts unless the cluster has recorded it, and requests beyond the pod's
+   * permissions use a kubeconfig from Talos.
+   */
+  readonly isInCluster?: true;
+  /** Adds to each plan that is run, after all other gates. */
+  readonly amendPlan?: (plan: Plan, rack: OpenRack) => Plan;
   /** Called with each plan before the prompt. It saves the plan, or throws a fault if it differs from the saved one. */
   readonly validatePlan?: (plan: PlanView) => Promise<void>;
   readonly emit: Emit;
@@ -216,12 +223,13 @@ export async function openRack(options: RackOptions, ports: RackPorts): Promise<
   // An install writes the kubeconfig, but a cluster that was found running may have none on this computer.
   const fallback = async () =>
     wasClusterFound(journal) || secrets.login() !== undefined ? issueKubeconfig() : undefined;
-  const cluster = readCache.cluster(
-    clusterAccess({ spec, secrets, accessFiles, files: readCache.files(files), fallback, pool }),
-  );
+  const access = clusterAccess({ spec, secrets, accessFiles, files: readCache.files(files), fallback, pool });
+  const admin =
+    options.isInCluster && clusterAccess({ spec, secrets, accessFiles, files: { readText: issueKubeconfig }, pool });
+  const cluster = readCache.cluster(admin ? { ...access, kubeAt: admin.kubeAt, adminKube: admin.kube } : access);
   const run = Buffer.from(ports.random.bytes(3)).toString('hex');
   const store = stateStore(sharedKube({ spec, secrets, accessFiles }, ports));
-  const sync = await syncState({ ...options, store, journal, run }, ports);
+  const sync = await syncState({ ...options, store, journal, run, isSharingRequired: options.isInCluster }, ports);
   const requests = await watchControlRequests({ stateDirectory, files, clock, journal, emit, leave });
   const { name = 'unknown host', processes } = ports.host;
   const claim = clusterLock({

@@ -79,7 +79,7 @@ export async function runProposal<Yes>(rack: OpenRack, proposal: Proposal<Yes>):
   try {
     const steps = await plan(answer.yes);
     const whole = { kind: 'done', what: done, ...(next === undefined ? {} : { next }) } as const;
-    return outcomeOf(await rack.execute(steps)) ?? whole;
+    return outcomeOf(await rack.execute(rack.options.amendPlan?.(steps, rack) ?? steps)) ?? whole;
   } finally {
     await endSilence();
   }

@@ -43,7 +43,11 @@ export async function startRun(
   if (other?.type === 'run.started') throw otherRack({ rack: name, other: other.rack });
   checkSettings(rackFile.spec, memory, isFixed);
   ensureOverridable(withHooks(plan, rack), gateOverrides);
-  const wasStarted = (step: string) => journal.pastOf(step).uncertain || journal.pastOf(step).confirmed;
+  // A retry that was interrupted before its step started again has left only the step's memory.
+  const wasStarted = (step: string) => {
+    const { uncertain, confirmed, memory: remembered } = journal.pastOf(step);
+    return uncertain || confirmed || remembered !== undefined;
+  };
   const allowed = plan.filter((step) => step.once && wasStarted(step.id)).map((step) => step.id);
   for (const step of retry) if (!allowed.includes(step)) throw cannotRetry({ step, allowed });
   await journal.append({ type: 'run.started', rack: name, command });

@@ -30,6 +30,7 @@ export class RunPublisher {
   #publishing: Promise<void> | undefined;
   #chunks = 0;
   #hasNews = true;
+  #hasLock = false;
   #writtenAt: Millis | undefined;
 
   constructor(
@@ -51,6 +52,7 @@ export class RunPublisher {
     if (!isShared(event) || event.type === 'plan.progress') return;
     this.#events.push({ ...event, at: this.#ports.clock.now().toISOString() });
     this.#hasNews = true;
+    if (event.type === 'step.done' && event.step === 'claim-cluster') this.#hasLock = true;
     if (event.type === 'plan.approved' && this.#target !== undefined) this.#publishing ??= this.#publish(this.#target);
   }
 
@@ -91,6 +93,7 @@ export class RunPublisher {
       startedAt: this.#first.at,
       renewedAt: clock.now().toISOString(),
       isFinished,
+      hasLock: this.#hasLock,
       chunks: this.#chunks,
       events: this.#events,
     };

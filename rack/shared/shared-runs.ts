@@ -18,6 +18,8 @@ export interface SharedRun {
   /** Written at least every `heartbeatInterval`. */
   readonly renewedAt: string;
   readonly isFinished: boolean;
+  /** It has acquired the cluster lock. */
+  readonly hasLock?: boolean;
   /** The number of objects with earlier events; see `chunkName`. */
   readonly chunks: number;
   /** The events after those. */
@@ -48,7 +50,9 @@ export async function activeRuns(
   for (const run of runs) {
     const age = clock.now().getTime() - (parseTimestamp(run.renewedAt) ?? 0);
     if (run.isFinished || age >= staleRunAge) continue;
-    // It also missed several heartbeats while another run could reach the cluster.
+    // A later run has taken its lock over.
+    if (run.hasLock && runs.some((later) => later.hasLock && later.startedAt > run.renewedAt)) continue;
+    // It missed several heartbeats while another run could reach the cluster.
     if (runs.some((later) => later.isFinished && isLongAfter(later.renewedAt, run.renewedAt))) continue;
     if (run.process === undefined || (await host?.processes?.hasEnded(run.process)) !== true) active.push(run);
   }

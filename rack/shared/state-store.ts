@@ -1,11 +1,11 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { rackwrightNamespace } from '../../cluster/catalog/cluster-agent/names.ts';
 import { digText, type KubeClient, type KubeObject } from '../../cluster/index.ts';
 import { defineFault, Fault } from '../../core/fault.ts';
 import { type Millis, seconds } from '../../core/values/millis.ts';
 import { scaleTimeout } from '../../core/values/timeout-scale.ts';
 import type { UseKube } from '../access/cluster-access.ts';
 
-export const stateNamespace = 'rackwright-system';
 const kindLabel = 'rackwright.dev/state';
 const dataKey = 'state.json.gz';
 
@@ -17,10 +17,10 @@ const maxAttempts = 5;
 const stateUnreadable = defineFault<{ name: string }>('rack/shared-state-unreadable', {
   kind: 'operator',
   exitCode: 3,
-  title: ({ name }) => `ConfigMap ${stateNamespace}/${name} is not valid Rackwright state`,
+  title: ({ name }) => `ConfigMap ${rackwrightNamespace}/${name} is not valid Rackwright state`,
   state: () => 'It was not changed.',
   remedy: ({ name }) =>
-    `Run kubectl -n ${stateNamespace} delete configmap ${name}. The next run on each computer restores what its journal has.`,
+    `Run kubectl -n ${rackwrightNamespace} delete configmap ${name}. The next run on each computer restores what its journal has.`,
 });
 
 export type StateKind = 'journal' | 'control' | 'run' | 'events';
@@ -48,19 +48,19 @@ export function stateStore(kube: UseKube): StateStore {
   const request = <T>(send: (client: KubeClient, signal: AbortSignal) => Promise<T>, timeout = requestTimeout) =>
     kube((client) => send(client, AbortSignal.timeout(scaleTimeout(timeout))));
   const read = (name: string) =>
-    request((client, signal) => client.get('v1', 'ConfigMap', name, stateNamespace, signal));
+    request((client, signal) => client.get('v1', 'ConfigMap', name, rackwrightNamespace, signal));
   const write = (kind: StateKind, name: string, value: unknown, resourceVersion?: string) =>
     request(async (client, signal) => {
       const version = resourceVersion === undefined ? {} : { resourceVersion };
       const object: KubeObject = {
         apiVersion: 'v1',
         kind: 'ConfigMap',
-        metadata: { name, namespace: stateNamespace, labels: { [kindLabel]: kind }, ...version },
+        metadata: { name, namespace: rackwrightNamespace, labels: { [kindLabel]: kind }, ...version },
         binaryData: { [dataKey]: gzipSync(JSON.stringify(value)).toString('base64') },
       };
       await client.apply(object, signal).catch(async (thrown: unknown) => {
         if (!hasCode(thrown, 'kube/not-found')) throw thrown;
-        await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: stateNamespace } }, signal);
+        await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: rackwrightNamespace } }, signal);
         await client.apply(object, signal);
       });
     });
@@ -74,7 +74,7 @@ export function stateStore(kube: UseKube): StateStore {
       // A small request first: only an API that responds is given the time that a large list needs.
       await request((client, signal) => client.version(signal));
       const found = await request(
-        (client, signal) => client.list('v1', 'ConfigMap', stateNamespace, signal, selector),
+        (client, signal) => client.list('v1', 'ConfigMap', rackwrightNamespace, signal, selector),
         listTimeout,
       );
       return new Map(found.map((one) => [one.metadata.name, decode(one) as Value]));
@@ -94,7 +94,7 @@ export function stateStore(kube: UseKube): StateStore {
         }
       }
     },
-    remove: (name) => request((client, signal) => client.delete('v1', 'ConfigMap', name, stateNamespace, signal)),
+    remove: (name) => request((client, signal) => client.delete('v1', 'ConfigMap', name, rackwrightNamespace, signal)),
   };
 }
 

@@ -7,6 +7,7 @@ import { MemoryStore } from '../../test/fakes/memory-store.ts';
 import { VirtualClock } from '../../test/fakes/virtual-clock.ts';
 import { followSharedRun } from './follow-run.ts';
 import { RunPublisher } from './publish-run.ts';
+import { activeRuns, type SharedRun } from './shared-runs.ts';
 import { syncState } from './sync-state.ts';
 
 async function startRun(store: MemoryStore, isSharingRequired = false) {
@@ -87,6 +88,19 @@ describe('a published run', () => {
       followSharedRun(frozen, { id: 'abc' }, { clock }, new AbortController().signal),
     );
     expect(events.map(({ type }) => type)).toEqual(['run.started', 'plan.approved']);
+  });
+
+  it('is over once a later run has taken its lock, even if it could not say so', async () => {
+    const [store, clock] = [new MemoryStore(), new VirtualClock()];
+    const runs: SharedRun[] = [];
+    for (const id of ['cut-off', 'later']) {
+      const publisher = publish(store, clock, id);
+      publisher.note({ type: 'step.done', step: 'claim-cluster', title: '', alreadyDone: false });
+      await publisher.close();
+      runs.unshift({ ...(await store.get<SharedRun>(`run-${id}`))!, isFinished: false });
+      await clock.sleep(seconds(1));
+    }
+    expect((await activeRuns(runs, { clock })).map(({ id }) => id)).toEqual(['later']);
   });
 
   it('replaces the oldest ones', async () => {

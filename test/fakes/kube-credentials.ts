@@ -9,10 +9,10 @@ export interface KubeCredentials {
   kubeconfig(port: number, organization?: string): Promise<string>;
 }
 
-/** Creates a cluster CA and a server certificate for loopback. */
-export async function createKubeCredentials(): Promise<KubeCredentials> {
+/** Creates a cluster CA, unless one is given, and a server certificate for loopback. */
+export async function createKubeCredentials(given?: CertificateAndKey): Promise<KubeCredentials> {
   const ports = { clock: nodeClock, random: nodeRandom };
-  const authority = await createCa({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports);
+  const authority = given ?? (await createCa({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports));
   const leaf = { authority, kind: 'ecdsa-p256', hours: 1 } as const;
   const server = await createLeaf({ ...leaf, usage: 'server', addresses: ['127.0.0.1'] }, ports);
   const base64 = (text: string) => Buffer.from(text).toString('base64');

@@ -1,3 +1,4 @@
+import { agentLabel, rackwrightNamespace } from '../../../cluster/catalog/cluster-agent/names.ts';
 import type { KubeObject } from '../../../cluster/index.ts';
 
 /** The fields of a Pod that the drain reads. */
@@ -36,9 +37,14 @@ export const ownersOf = ({ metadata }: KubeObject): readonly Owner[] =>
 
 export const podName = ({ metadata }: KubeObject): string => `${metadata.namespace ?? 'default'}/${metadata.name}`;
 
-/** Whether `kubectl drain` would evict the pod: DaemonSet pods, static pods and finished pods are skipped. */
+/**
+ * Whether `kubectl drain` would evict the pod: DaemonSet pods, static pods and finished pods are skipped. So is the
+ * cluster agent, which may be running this drain.
+ */
 export function needsEviction(pod: Pod, node: string): boolean {
   if (pod.spec?.nodeName !== node || ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')) return false;
+  if (pod.metadata.namespace === rackwrightNamespace && pod.metadata.labels?.[agentLabel[0]] === agentLabel[1])
+    return false;
   const isMirror = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   return !isMirror && !ownersOf(pod).some(({ kind }) => kind === 'DaemonSet' || kind === 'Node');
 }

@@ -31,7 +31,8 @@ export function backupDeps(
     newest: async () => (await findNewestBackup({ rack: spec.name, folder }, ports))?.takenAt,
     async take(signal) {
       const created = await createBackupKey(rack.secrets, identityPath, ports.files);
-      if (created !== undefined) options.emit({ type: 'plan.doubted', reason: created });
+      // With recipients, a backup does not depend on that key.
+      if (created !== undefined && spec.secrets === undefined) options.emit({ type: 'plan.doubted', reason: created });
       const [first, ...others] = await readIdentities(identityPath, ports.files);
       if (first === undefined) throw identityMissing({ path: folder, identityPath });
       await ports.files.makeDirectory(folder, 0o700);

@@ -39,14 +39,14 @@ export interface ManifestState {
  */
 export async function inspectManifests(
   controlPlane: MachineSpec,
-  { talos, kube }: Pick<ClusterAccess, 'talos' | 'kube'>,
+  { talos, kube, adminKube = kube }: Pick<ClusterAccess, 'talos' | 'kube' | 'adminKube'>,
   signal: AbortSignal,
   isSelected: (object: KubeObject) => boolean = () => true,
 ): Promise<ManifestState> {
   const { manifests } = resourceKinds;
   const listed = await talos(controlPlane, (client) => client.cosiList(manifests, { signal }));
   const desired = listed.flatMap(({ spec }) => manifests.spec.parse(spec)) as readonly KubeObject[];
-  return kube(async (client) => {
+  return adminKube(async (client) => {
     const [behind, left, rejected, unready]: [KubeObject[], string[], string[], string[]] = [[], [], [], []];
     for (const object of desired.filter(isSelected)) {
       const { apiVersion, kind, metadata } = object;

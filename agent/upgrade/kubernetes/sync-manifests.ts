@@ -23,7 +23,7 @@ const parts = {
 export const syncManifests = (
   part: keyof typeof parts,
   controlPlane: MachineSpec,
-  cluster: Pick<ClusterAccess, 'talos' | 'kube'>,
+  cluster: Pick<ClusterAccess, 'talos' | 'kube' | 'adminKube'>,
   gates: readonly Gate[],
   onSynced: (state: ManifestState) => void = () => undefined,
 ): Step =>
@@ -42,7 +42,7 @@ export const syncManifests = (
       return done;
     },
     apply: (behind, signal) =>
-      cluster.kube(async (client) => {
+      (cluster.adminKube ?? cluster.kube)(async (client) => {
         for (const object of behind) await client.applyFor(talosManager, object, { isForced: true }, signal);
       }),
   });

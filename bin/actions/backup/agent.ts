@@ -1,6 +1,7 @@
 import { runAgent } from '../../../agent/index.ts';
 import type { Emit } from '../../../core/event.ts';
 import { type ExitCode, Fault } from '../../../core/fault.ts';
+import { hasBootImage } from '../../../core/rack-spec/keys/boot.ts';
 import { type Millis, seconds } from '../../../core/values/millis.ts';
 import { runServe } from '../../../rack/index.ts';
 import { createMetrics, type Metrics } from '../../../ui/index.ts';
@@ -25,23 +26,27 @@ export async function agent(path: string, flags: RackFlags, cli: Cli): Promise<E
   const removeHandler = world.onInterrupt(() => ended.abort());
   const metrics = createMetrics();
   const output = openEventOutput(flags.output, metrics, world);
-  await using held = new AsyncDisposableStack();
+  const held = new AsyncDisposableStack();
   held.defer(removeHandler);
   held.defer(() => output.close());
   try {
-    const { stateDirectory } = await loadRack(path, flags, world);
+    const { stateDirectory, rackFile } = await loadRack(path, flags, world);
     const lock = await waitForOtherAgent(stateDirectory, world, ended.signal);
     if (lock === undefined) return 0;
     held.defer(() => lock.release());
     const listener = flags.metrics && (await serveMetrics(metrics, flags.metrics, world.network));
     held.defer(() => listener?.close());
-    const [exitCode] = await Promise.all([
-      serveBoots({ path, flags, stateDirectory, metrics }, cli, ended.signal).finally(() => ended.abort()),
+    const [exitCode = 0] = await Promise.all([
+      hasBootImage(rackFile.spec.boot)
+        ? serveBoots({ path, flags, stateDirectory, metrics }, cli, ended.signal).finally(() => ended.abort())
+        : undefined,
       monitor({ path, flags, metrics, emit: output.emit }, world, ended.signal),
     ]);
     return exitCode;
   } catch (thrown) {
     return output.fail(thrown);
+  } finally {
+    await held.disposeAsync();
   }
 }
 

@@ -11,7 +11,7 @@ export interface EventOutput {
 }
 
 /** Prints the events of a long-lived process as plain lines or JSON, and counts them in its metrics. */
-export function openEventOutput(output: 'text' | 'json', metrics: Metrics, world: World): EventOutput {
+export function openEventOutput(output: 'text' | 'json', metrics: Pick<Metrics, 'show'>, world: World): EventOutput {
   const { clock, env, out, err, input, talk } = world;
   const choice = chooseRenderer({ isTty: out.isTTY === true, output, noTui: true, env });
   const renderer = createRenderer({ ...choice, out, err, input, clock, isVerbose: talk.verbose === true });

@@ -95,7 +95,7 @@ function collectFingerprint(text: string, given: ReadonlyMap<string, string> = n
   return new Map([...given, [machine, fingerprint]]);
 }
 
-function parseEndpoint(text: string): Endpoint {
+export function parseEndpoint(text: string): Endpoint {
   const [address = '', digits = '', ...rest] = text.split(':');
   const port = Number(digits);
   const isPort = /^\d+$/.test(digits) && port <= 65_535;

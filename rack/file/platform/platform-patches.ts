@@ -1,3 +1,4 @@
+import { talosAccessPatch } from '../../../cluster/catalog/cluster-agent/agent-objects.ts';
 import { dig, digList, digText, nodeRequirements } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
@@ -5,7 +6,8 @@ import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
  * Adds the patches that the platform and the storage pools need, such as kernel modules. They come first, so the
  * operator's patches override them. A file that the operator creates under `patches.all` replaces the generated one.
  */
-export function withPlatformPatches(spec: RackSpec): RackSpec {
+export function withPlatformPatches(given: RackSpec): RackSpec {
+  const spec = withTalosAccess(given);
   const own = spec.patches?.all ?? [];
   const isOwn = ({ path }: { readonly path: string }) => JSON.stringify(own).includes(path);
   const needed = nodeRequirements(spec).flatMap(({ config }) =>
@@ -13,6 +15,12 @@ export function withPlatformPatches(spec: RackSpec): RackSpec {
   );
   if (needed.length === 0) return spec;
   return { ...spec, patches: { ...spec.patches, all: [...needed, ...own] } };
+}
+
+function withTalosAccess(spec: RackSpec): RackSpec {
+  if (spec.clusterAgent === undefined) return spec;
+  const controlplane = [{ inline: talosAccessPatch(spec) }, ...(spec.patches?.controlplane ?? [])];
+  return { ...spec, patches: { ...spec.patches, controlplane } };
 }
 
 /** Lists the files that a patch creates with `op: create`. */

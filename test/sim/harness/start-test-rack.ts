@@ -64,6 +64,8 @@ interface RunOptions {
   readonly onEvent?: (event: StampedEvent, interrupt: (signal?: 'SIGTERM') => void, kill: () => void) => void;
   /** The command's clock jumps by `hours` after this many journal records. */
   readonly leaps?: readonly { readonly after: number; readonly hours: number }[];
+  /** Sends SIGKILL when it aborts. */
+  readonly killOn?: AbortSignal;
   /** Further environment variables. */
   readonly env?: Readonly<Record<string, string>>;
   /** Omits `-o json`, for a command that emits no events. */
@@ -180,7 +182,10 @@ export async function startTestRack(options: {
     folder,
     ports,
     up: (flags = ['--yes', '--confirm', 'demo'], more = {}) => testRack.run(['up', 'rack.yaml', ...flags], more),
-    async run(argv, { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain, host, env } = {}) {
+    async run(
+      argv,
+      { killAfter, fullAfter, countsOnlyNewRecords, leaps = [], onEvent, isPlain, host, env, killOn } = {},
+    ) {
       const kill = killAfter === undefined ? [] : ['--kill-after', String(killAfter)];
       if (countsOnlyNewRecords) kill.push('--news-only');
       if (fullAfter !== undefined) kill.push('--full-after', String(fullAfter));
@@ -195,6 +200,7 @@ export async function startTestRack(options: {
         stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       });
       time.join(child);
+      killOn?.addEventListener('abort', () => child.kill('SIGKILL'));
       const { stdout, stderr } = child;
       if (stdout === null || stderr === null) throw new Error('the output of the command is not piped');
       const events: StampedEvent[] = [];

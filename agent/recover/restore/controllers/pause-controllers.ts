@@ -1,3 +1,9 @@
+import {
+  agentApiVersion,
+  agentLabel,
+  operationAnnotations,
+  rackwrightNamespace,
+} from '../../../../cluster/catalog/cluster-agent/names.ts';
 import { dig, type KubeObject } from '../../../../cluster/index.ts';
 import { defineFault } from '../../../../core/fault.ts';
 import { blocked, defineStep, done, type Step, todo } from '../../../../core/plan/step.ts';
@@ -14,12 +20,13 @@ const pausedReplicasAnnotation = 'rackwright.dev/held-replicas';
  */
 const controllers = [
   ['app.kubernetes.io/part-of', 'flux'],
+  agentLabel,
   ['app.kubernetes.io/component', 'piraeus-operator'],
   ['app.kubernetes.io/component', 'linstor-controller'],
 ] as const;
 
 /**
- * Step that scales Flux and the LINSTOR controller to zero, because their state is as old as the backup. Volumes in use
+ * Step that scales Flux, the cluster agent and the LINSTOR controller to zero, because their state is as old as the backup. Volumes in use
  * keep working without them.
  */
 export const pauseControllers = (kube: UseKube, after: readonly string[]): Step =>
@@ -36,6 +43,7 @@ export const pauseControllers = (kube: UseKube, after: readonly string[]): Step 
       return ending.length === 0 ? done : blocked(`waiting for the pods of ${namesOf(ending)} to terminate`);
     },
     async apply(running, signal) {
+      await suspendAgent(kube, signal);
       for (const one of running) await kube((client) => client.change(scaled(one, 0, String(replicasOf(one))), signal));
     },
   });
@@ -52,9 +60,26 @@ export const resumeControllers = (kube: UseKube, after: readonly string[]): Step
       return held.length === 0 ? done : todo(`paused: ${namesOf(held)}`, { found: held.toReversed() });
     },
     async apply(held, signal) {
+      await suspendAgent(kube, signal);
       for (const one of held)
         await kube((client) => client.change(scaled(one, Number(pausedReplicasOf(one)), null), signal));
     },
+  });
+
+/** The restored Rack and approval are as old as the backup, so the agent must not act on them until a person retries. */
+const suspendAgent = (kube: UseKube, signal: AbortSignal): Promise<void> =>
+  kube(async (client) => {
+    const annotations = { [operationAnnotations.suspend]: 'etcd was restored from a backup' };
+    for (const { apiVersion, kind, metadata } of await client.list(
+      agentApiVersion,
+      'Operation',
+      rackwrightNamespace,
+      signal,
+    ))
+      await client.change(
+        { apiVersion, kind, metadata: { name: metadata.name, namespace: rackwrightNamespace, annotations } },
+        signal,
+      );
   });
 
 async function listControllers(kube: UseKube, signal: AbortSignal): Promise<readonly KubeObject[]> {

@@ -1,0 +1,160 @@
+import type { Emit, Event } from '../../../core/event.ts';
+import type { FaultView } from '../../../core/fault.ts';
+import { type Gate, pass } from '../../../core/plan/gate.ts';
+import type { PlanView } from '../../../core/plan/plan-view.ts';
+import type { Plan, Step } from '../../../core/plan/step.ts';
+import { minutes } from '../../../core/values/millis.ts';
+import { parseWindow, type TimeWindow } from '../../../core/values/time-window.ts';
+import { disruptsMachine, gateMachineStart } from '../../../rack/control/gate-machine-start.ts';
+import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import { windowStepId } from '../../upgrade/rollout/maintenance-window.ts';
+import { runUpgrade } from '../../upgrade/run-upgrade.ts';
+import { upgradeParts } from '../../upgrade/upgrade-parts.ts';
+
+/** A loaded Rack resource, with the state and credentials of this replica. */
+export type AgentRack = Pick<
+  RackOptions,
+  | 'rackFile'
+  | 'directory'
+  | 'stateDirectory'
+  | 'identityPath'
+  | 'cacheDirectory'
+  | 'talosconfig'
+  | 'bucketLogin'
+  | 'writer'
+>;
+
+/** Why a run stopped at a safe point before it had finished. */
+export type Yield = 'window' | 'paused' | 'changed' | 'own-node' | 'aborted';
+
+export type UpgradeResult =
+  | { readonly kind: 'finished' }
+  | { readonly kind: 'planned'; readonly plans: readonly PlanView[] }
+  | { readonly kind: 'yielded'; readonly reason: Yield }
+  /** Another run holds the cluster lock, Kubernetes was unreachable, or this replica is stopping. */
+  | { readonly kind: 'postponed'; readonly reason: string }
+  | { readonly kind: 'failed'; readonly faults: readonly FaultView[] };
+
+export interface UpgradeRequest {
+  readonly rack: AgentRack;
+  /** The `once` steps that a person has permitted to run again. */
+  readonly retry: readonly string[];
+  /** Aborts when this replica stops leading. */
+  readonly signal: AbortSignal;
+  /** Absent for a dry run. */
+  readonly run?: {
+    /** The node that this replica runs on, if another replica can take over for it. */
+    readonly ownNode: string | undefined;
+    readonly hasDesiredStateChanged: () => Promise<boolean>;
+    /** Called right before a retried step acts, so that one retry permits one attempt. */
+    readonly consumeRetry: (step: string) => Promise<void>;
+    readonly emit: Emit;
+  };
+}
+
+export function windowOf({ rackFile }: Pick<AgentRack, 'rackFile'>): TimeWindow | undefined {
+  const window = parseWindow(rackFile.spec.clusterAgent?.window ?? '');
+  return window && { timeZone: 'UTC', ...window };
+}
+
+/** Faults after which the same run can simply be started again. */
+const transientCodes: ReadonlySet<string> = new Set(['kube/unreachable', 'kube/unavailable', 'rack/cluster-claimed']);
+
+/**
+ * Runs `rackwright upgrade`, or its dry run. Where the command would wait with the cluster lock held, the run ends
+ * instead. Never throws.
+ */
+export async function agentUpgrade(
+  { rack, retry, signal, run }: UpgradeRequest,
+  ports: RackPorts,
+): Promise<UpgradeResult> {
+  const interrupt = new AbortController();
+  let yielded: Yield | undefined;
+  const yieldFor = (reason: Yield) => {
+    if (yielded !== 'aborted') yielded = reason;
+    interrupt.abort();
+  };
+  const plans: PlanView[] = [];
+  const faults: FaultView[] = [];
+  const emit = (event: Event) => {
+    if (event.type === 'plan.proposed') plans.push(event.plan);
+    if ((event.type === 'step.failed' || event.type === 'run.finished') && event.fault) faults.push(event.fault);
+    if (event.type === 'step.waiting' && event.step === windowStepId(event.machine ?? '')) yieldFor('window');
+    run?.emit(event);
+  };
+  const { soakMinutes = 0, outage } = rack.rackFile.spec.clusterAgent ?? {};
+  // The command line that finishes this run from any computer.
+  const command = 'rackwright upgrade';
+  const exitCode = await runUpgrade(
+    {
+      ...rack,
+      command,
+      resumeCommand: command,
+      readOnly: run === undefined,
+      isInCluster: true,
+      retry,
+      emit,
+      leave: () => yieldFor('aborted'),
+      pause: AbortSignal.any([signal, interrupt.signal]),
+      stop: signal,
+      ...(run && { amendPlan: (plan, open) => withSafePoints(plan, open, { ...run, retry, yieldFor }) }),
+      only: [],
+      parts: upgradeParts,
+      pace: { canary: undefined, workers: { count: 1 }, soak: minutes(soakMinutes), window: windowOf(rack) },
+      isStaged: false,
+      through: undefined,
+      outageBecause: outage,
+      offlineBecause: undefined,
+      overwriteBecause: undefined,
+      deprecatedBecause: undefined,
+      approval: { yes: true, confirm: [], prompt: async () => 'no' },
+      answerTimeout: minutes(5),
+    },
+    ports,
+  );
+  if (signal.aborted) return { kind: 'postponed', reason: 'This replica no longer leads.' };
+  if (exitCode === 0) return { kind: 'finished' };
+  if (exitCode === 2) return { kind: 'planned', plans };
+  const lasting = faults.filter(({ code }) => !transientCodes.has(code));
+  if (lasting.length > 0) return { kind: 'failed', faults: lasting };
+  if (yielded !== undefined) return { kind: 'yielded', reason: yielded };
+  return { kind: 'postponed', reason: `${faults[0]?.title ?? 'The run was interrupted'}.` };
+}
+
+type SafePoints = NonNullable<UpgradeRequest['run']> & {
+  readonly retry: readonly string[];
+  readonly yieldFor: (reason: Yield) => void;
+};
+
+/** Adds the points at which the agent leaves a run. They change no step and relax no gate. */
+function withSafePoints(plan: Plan, { orders }: OpenRack, points: SafePoints): Plan {
+  const { ownNode, hasDesiredStateChanged, consumeRetry, retry, yieldFor } = points;
+  const yieldGate = (reasonOf: () => Promise<Yield | undefined>): Gate => ({
+    id: 'agent-continues',
+    title: 'The cluster agent has no reason to leave the run',
+    isFinal: true,
+    async check() {
+      const reason = await reasonOf();
+      if (reason === undefined) return pass;
+      yieldFor(reason);
+      return { kind: 'wait', reason: 'the cluster agent is leaving the run', isPatient: true };
+    },
+  });
+  const betweenMachines = yieldGate(async () => {
+    if ((await orders.now()).paused !== undefined) return 'paused';
+    return (await hasDesiredStateChanged()) ? 'changed' : undefined;
+  });
+  // Also for a machine in progress, which a new leader may find itself on.
+  const handOver = yieldGate(async () => 'own-node');
+  const amend = (step: Step): Step => ({
+    ...step,
+    ...(step.machine === ownNode && disruptsMachine(step) && { gates: [handOver, ...(step.gates ?? [])] }),
+    ...(retry.includes(step.id) && {
+      async apply(found, signal) {
+        await consumeRetry(step.id);
+        await step.apply?.(found, signal);
+      },
+    }),
+  });
+  return gateMachineStart(plan.map(amend), ({ isHarmless }) => (isHarmless ? [] : [betweenMachines])).steps;
+}
