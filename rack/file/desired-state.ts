@@ -2,6 +2,7 @@ import { dig } from '../../cluster/index.ts';
 import { caOf } from '../../core/rack-spec/keys/host-access.ts';
 import { mapPatches } from '../../core/rack-spec/map-patches.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
+import { isAgeEncrypted } from './age-file.ts';
 import { isSopsEncrypted } from './sops.ts';
 
 type Values = Record<string, unknown>;
@@ -24,10 +25,14 @@ export function desiredStateOf(
     // At level watch the agent reads no machine config.
     if (isManaging) list[Number(path.at(-1))] = { inline: patch.inline };
     else list.length = 0;
-    if (isManaging && typeof patch.inline === 'string' && isSopsEncrypted(patch.inline))
+    if (
+      isManaging &&
+      typeof patch.inline === 'string' &&
+      (isSopsEncrypted(patch.inline) || isAgeEncrypted(patch.inline))
+    )
       problems.push({
         path,
-        message: 'is encrypted with sops, which the cluster agent cannot decrypt; allowed: ${NAME} variables',
+        message: 'is encrypted with sops or age, which the cluster agent cannot decrypt; allowed: ${NAME} variables',
       });
     return patch;
   });

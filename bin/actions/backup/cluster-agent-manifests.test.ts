@@ -9,6 +9,7 @@ import { rackFileFrom } from '../../../rack/file/desired-state.ts';
 import { loadRackFile } from '../../../rack/file/load-rack-file.ts';
 import { renderDemoRackFile } from '../../../simulator/render-demo-rack-file.ts';
 import { patchLayersOf } from '../../../talos/index.ts';
+import { createAgeIdentity, encryptSecrets } from '../../../talos/keys/secrets/encrypt-secrets.ts';
 
 const ports = { dhcp: 1067, proxyDhcp: 4011, tftp: 1069, http: 8080 };
 const base = renderDemoRackFile({ ukiPath: 'talos.efi', fluxManifestPath: 'flux.yaml', ports });
@@ -44,6 +45,18 @@ describe('the Rack resource', () => {
       );
     expect(layersOf(await loadInPod(spec, env))).toEqual(layersOf(spec));
     expect(JSON.stringify(agentObjects(spec))).not.toContain(env.TOKEN);
+  });
+
+  it('refuses a patch that is encrypted with age, because the agent has no such key', async () => {
+    const identity = await createAgeIdentity();
+    const encrypted = await encryptSecrets('machine: { sysctls: { vm.swappiness: "1" } }', identity);
+    const text = [base, agent('manage'), recipients, 'patches: { all: [{ file: all.age }] }'].join('\n');
+    const loading = loadRackFile(
+      { file: 'rack.yaml', text, directory: '/git' },
+      { readText: async (path) => (path === '/git/all.age' ? encrypted : undefined) },
+      { identities: async () => [identity] },
+    );
+    await expect(loading).rejects.toMatchObject({ places: [{ path: 'patches.all[0]' }] });
   });
 
   it('needs no variables at level watch', async () => {
@@ -89,6 +102,7 @@ describe('clusterAgent in the rack file', () => {
     ['clusterAgent', [agent('manage')]],
     ['clusterAgent.approval', [agent('watch, approval: automatic')]],
     ['clusterAgent.window', [agent('watch, window: tonight')]],
+    ['clusterAgent.level', [agent('manage'), recipients, 'airGap: { address: 127.0.0.250 }']],
     ['hooks[0].program', [agent('manage'), recipients, 'hooks: [{ name: a, when: before-run, program: [check] }]']],
   ])('is refused at %s if the agent could not follow it', async (path, lines) => {
     const { places } = await load(...lines).then(() => ({ places: [] }), faultFrom);

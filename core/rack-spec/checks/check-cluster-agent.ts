@@ -3,7 +3,7 @@ import type { ReportIssue } from './report-issue.ts';
 
 /** Refuses settings that the agent in the cluster could not follow. */
 export function checkClusterAgent(
-  { clusterAgent, secrets, backups, hooks = [] }: RackFileSpec,
+  { clusterAgent, airGap, secrets, backups, hooks = [] }: RackFileSpec,
   refuse: ReportIssue,
 ): void {
   if (clusterAgent === undefined) return;
@@ -12,6 +12,11 @@ export function checkClusterAgent(
     refuse(['clusterAgent', 'approval'], 'has no effect at level watch; allowed: manual, or level: manage');
   if ((isManaging || backups !== undefined) && secrets === undefined)
     refuse(['clusterAgent'], 'takes etcd backups that only the agent could decrypt; allowed: add secrets.recipients');
+  if (isManaging && airGap !== undefined)
+    refuse(
+      ['clusterAgent', 'level'],
+      'cannot upgrade an air-gapped rack, which needs the cluster secrets; allowed: watch',
+    );
   for (const [at, { program }] of hooks.entries())
     if (isManaging && program !== undefined)
       refuse(['hooks', at, 'program'], "cannot run in the agent's pod; allowed: url, or clusterAgent.level: watch");
