@@ -76,8 +76,7 @@ describe('talosconfigReader', () => {
     const ports = { clock: start, random: trueRandom };
     const contextOf = async (of: TalosSecrets, at: string) => {
       const { ca, cert, key } = await createClientKeys(of, { roles: ['os:admin'], hours: 1 }, ports);
-      const encoded = Object.entries({ ca, crt: cert, key }).map(([name, pem]) => [name, btoa(pem)]);
-      return { endpoints: [at], nodes: ['10.0.0.11'], ...Object.fromEntries(encoded) };
+      return { endpoints: [at], nodes: ['10.0.0.11'], ca: btoa(ca), crt: btoa(cert), key: btoa(key) };
     };
     const contexts = {
       lab: await contextOf(secrets, 'lab.example'),
