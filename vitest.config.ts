@@ -17,7 +17,10 @@ const suite = (name: string, include: string[], testTimeout = testLimit) => ({
     // A hook may build a peer or download a kernel.
     hookTimeout: 2 * testTimeout,
     expect: { poll: { timeout: hangLimit } },
-    setupFiles: ['test/runner/stretch-timeouts.ts', ...(sharesModules(name) ? ['test/fakes/reset-timeouts.ts'] : [])],
+    setupFiles: [
+      'test/runner/stretch-timeouts.ts',
+      ...(sharesModules(name) ? ['test/fakes/reset-timeouts.ts', 'test/fakes/forget-filled-values.ts'] : []),
+    ],
     isolate: !sharesModules(name),
   },
 });

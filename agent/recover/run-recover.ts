@@ -59,8 +59,7 @@ function recover(options: RecoverOptions): RackJob {
     async work(rack) {
       const first = await readRecoveryFacts(rack);
       // DHCP requests reveal the address of a machine that has lost its config.
-      if (!options.readOnly && first.machines.some(({ talos }) => isNoResponse(talos)))
-        await rack.bootServer.listen();
+      if (!options.readOnly && first.machines.some(({ talos }) => isNoResponse(talos))) await rack.bootServer.listen();
       const outcome = await repairMostSevere(rack, options, first);
       if (outcome.kind !== 'failed' || !outcome.faults.some(({ code }) => code === 'installer/not-silent'))
         return outcome;

@@ -1,4 +1,3 @@
-import { powerCycleRequired } from '../../rack/machines/machine-faults.ts';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '../../core/fault.ts';
 import { inMaintenance } from '../../core/machines/in-maintenance.fixture.ts';
@@ -7,6 +6,7 @@ import type { StepHistory } from '../../core/plan/step.ts';
 import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { parseMac } from '../../core/values/mac-address.ts';
 import { seconds } from '../../core/values/millis.ts';
+import { powerCycleRequired } from '../../rack/machines/machine-faults.ts';
 import type { DiskId } from '../../rack/machines/matching/resolve-disk.ts';
 import { ActivityLog } from '../../talos/index.ts';
 import { talosUnreachable } from '../../talos/wire/talos-faults.ts';

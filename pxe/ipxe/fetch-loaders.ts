@@ -25,9 +25,11 @@ export async function fetchLoaders(
 ): Promise<void> {
   const file = await ports.files.open(await fetchRelease(release, cache, ports));
   if (file === undefined) return;
+  const compressed = await file.read(0, file.sizeBytes);
+  await file.close();
   await ports.files.makeDirectory(cache.loaderDirectory, 0o755);
   const archive = extract();
-  archive.end(gunzipSync(await file.read(0, file.sizeBytes).finally(() => file.close())));
+  archive.end(gunzipSync(compressed));
   for await (const entry of archive) {
     const name = loaderOf.get(entry.header.name);
     if (name === undefined) {

@@ -33,8 +33,8 @@ const decode = (value: unknown) => Buffer.from(String(value), 'base64').toString
 
 async function documentsFor(version: string): Promise<unknown[]> {
   const spec = await load(rack.replace('v1.13.9', version));
-  return parseAllDocuments(renderMachineConfig(placeholderRequest(spec, spec.machines[0]!))).map((one): unknown =>
-    one.toJS(),
+  return parseAllDocuments(renderMachineConfig(placeholderRequest(spec, spec.machines[0]!))).map(
+    (one) => one.toJS() as unknown,
   );
 }
 const document = (kind: string, fields: object) => ({ apiVersion: 'v1alpha1', kind, ...fields });

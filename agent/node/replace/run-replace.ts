@@ -1,9 +1,9 @@
-import { serveNetworkBoot } from '../../../rack/run/serve-network-boot.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { ensureMachine } from '../../../rack/machines/matching/ensure-machine.ts';
 import { isImmutableSetting } from '../../../rack/memory/check-settings.ts';
 import type { RackPorts } from '../../../rack/run/open-rack.ts';
 import { type RackJob, runOnRack } from '../../../rack/run/run-on-rack.ts';
+import { serveNetworkBoot } from '../../../rack/run/serve-network-boot.ts';
 import { type NodeAddOptions, nodeAddSteps } from '../add/run-node-add.ts';
 import { type ReplacePolicy, replaceMachine } from './replace-machine.ts';
 

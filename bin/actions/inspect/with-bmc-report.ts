@@ -1,6 +1,5 @@
 import { faultFrom } from '../../../core/fault.ts';
 import type { MachineReport } from '../../../core/machines/machine-report.ts';
-import { rackPower } from '../../../rack/index.ts';
 import { loadRack } from '../../session/rack/load-rack.ts';
 import type { CollectFlags } from '../../session/rack/rack-flags.ts';
 import type { World } from '../../session/world.ts';
@@ -19,6 +18,8 @@ export async function withBmcReport(
   const unknown = (why: string) => ({ ...machine, unknown: [...machine.unknown, { fact: 'bmc', why }] });
   if (flags.cached) return unknown('the BMC is not queried with --cached');
   try {
+    // Loaded late, because it brings the decryption of the BMC's login.
+    const { rackPower } = await import('../../../rack/power/rack-power.ts');
     const power = await rackPower({ ...place, spec }, world)(
       { ...entry, power: undefined },
       entry.uuid ?? machine.uuid,

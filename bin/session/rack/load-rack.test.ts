@@ -50,7 +50,9 @@ it('every command knows an installed machine that a class selected by its name',
   expect((await run('get', 'machines', 'rack.yaml', '--cached', '-o', 'name')).out).toBe('machine/storage-4\n');
   const { exitCode, out } = await run('describe', 'machine', 'storage-4', 'rack.yaml', '--cached');
   expect([exitCode, out]).toEqual([0, expect.stringMatching(/^Name: +storage-4$/m)]);
-  const listed = JSON.parse((await run('get', 'machines', 'rack.yaml', '--cached', '-o', 'json')).out) as { items: { held?: string }[] };
+  const listed = JSON.parse((await run('get', 'machines', 'rack.yaml', '--cached', '-o', 'json')).out) as {
+    items: { held?: string }[];
+  };
   expect(listed.items.map(({ held }) => held)).toEqual([undefined]);
   const requested = await run('netboot', 'once', 'rack.yaml', 'storage-4');
   expect(requested).toMatchObject({ exitCode: 0, out: mentioning('storage-4') });

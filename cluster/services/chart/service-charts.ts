@@ -12,7 +12,7 @@ export const chartsFolder = 'platform/charts';
 
 /** Generates the charts of all available services. Empty if Flux has no repository to hold the services. */
 export function serviceCharts(spec: RackSpec): readonly GeneratedChart[] {
-  if (spec.flux?.source === undefined || servedAt(spec.flux?.source) !== undefined) return [];
+  if (spec.flux?.source === undefined || servedAt(spec.flux.source) !== undefined) return [];
   const facts = platformFacts(spec, selectComponents(spec.platform, spec.cluster.cni).components);
   return offeredCharts(facts).map((chart) => generateChart(chart, facts));
 }

@@ -1,3 +1,4 @@
+import os from 'node:os';
 import { create } from '@bufbuild/protobuf';
 import { type Metadata, status } from '@grpc/grpc-js';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -12,8 +13,9 @@ import { serveTalos, type TalosServer } from '../../testing/serve-talos.ts';
 import { trueRandom } from '../../testing/true-random.ts';
 import type { HostPort } from '../open-channel.ts';
 
-const link = vi.hoisted(() => ({ isOnLink: false }));
-vi.mock('./is-on-link.ts', () => ({ isOnLink: () => link.isOnLink }));
+/** Whether this computer appears to have the loopback interface, on which the machines are. */
+const link = { isOnLink: false };
+const interfaces = os.networkInterfaces();
 
 /** OpenSSL validates certificates against the real clock. */
 const ports = { clock: Object.assign(new VirtualClock(), { now: () => new Date() }), random: trueRandom };
@@ -82,12 +84,14 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   [reboots, closables, link.isOnLink] = [[], [], false];
+  vi.spyOn(os, 'networkInterfaces').mockImplementation(() => (link.isOnLink ? interfaces : {}));
   nodes = [await serve('cp-1'), await serve('cp-2')];
   const closed = await serve('closed');
   closed.close();
   worker = closed;
 });
 afterEach(() => {
+  vi.restoreAllMocks();
   for (const one of closables) one.close();
 });
 

@@ -1,5 +1,5 @@
-import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import { expect, it } from 'vitest';
+import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { wipesOf, withFault, withTestRack } from '../harness/with-test-rack.ts';

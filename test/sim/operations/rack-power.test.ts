@@ -29,7 +29,9 @@ it('backs up a rack, powers control planes off last and on first, and powers on 
 
       const off = await testRack.run(['rack', 'off', '--yes']);
       expectExit(off, 0);
-      expect(off.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: expect.stringContaining('etcd') as string }));
+      expect(off.events).toContainEqual(
+        expect.objectContaining({ type: 'file.written', what: expect.stringContaining('etcd') as string }),
+      );
       const order = doneOf(off, 'switch-off').map((name) => name.replace(/-\d/, ''));
       expect(order).toEqual(['node', 'node', 'cp', 'cp', 'cp']);
       expect(names.filter((name) => testRack.rack.machine(name).isOn)).toEqual([]);

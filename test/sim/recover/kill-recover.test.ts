@@ -1,9 +1,9 @@
-import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import { rm } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { connectKube, dig, isCordoned, isOutOfService } from '../../../cluster/index.ts';
 import { minutes } from '../../../core/values/millis.ts';
+import { powerCycleRequired } from '../../../rack/machines/machine-faults.ts';
 import { type InjectedFailure, spareTimeServer } from '../../../simulator/node/injected-failures.ts';
 import { expectExit, expectNoChanges } from '../harness/expect-exit.ts';
 import { followRunbook } from '../harness/follow-runbook.ts';

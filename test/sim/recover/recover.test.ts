@@ -36,7 +36,9 @@ describe('rackwright recover', () => {
 
       const out = await testRack.run(['recover', ...yes]);
       expectExit(out, 0);
-      expect(out.events).toContainEqual(expect.objectContaining({ type: 'file.written', what: expect.stringContaining('etcd') as string }));
+      expect(out.events).toContainEqual(
+        expect.objectContaining({ type: 'file.written', what: expect.stringContaining('etcd') as string }),
+      );
       expect(etcdMemberNames(testRack)).toEqual(['cp-1', 'cp-3']);
 
       const missing = await testRack.run(['recover', ...yes]);
