@@ -3,7 +3,7 @@ export type { Component } from './catalog/component.ts';
 export { fluxManifestProblem } from './catalog/flux/check-flux-manifest.ts';
 export { flux } from './catalog/flux/flux.ts';
 export { withNodeAgent } from './catalog/node-agent/with-node-agent.ts';
-export { nodeRequirements } from './catalog/node-requirements.ts';
+export { controlPlanePatches, nodeRequirements } from './catalog/node-requirements.ts';
 export { type PlatformProblem, selectComponents } from './catalog/select-components.ts';
 export { findStaleClasses, type StaleClass } from './catalog/storage/stale-classes.ts';
 export { storageProblems } from './catalog/storage/storage-problems.ts';

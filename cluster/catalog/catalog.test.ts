@@ -98,7 +98,10 @@ describe('the catalog', () => {
     expect(lacking.map(({ id }) => id).toSorted()).toEqual([
       'etcd-operator',
       'grafana',
+      'kube-prometheus',
+      'kube-state-metrics',
       'linstor',
+      'node-exporter',
       'rabbitmq-operator',
       'rabbitmq-topology',
       'redis-operator',

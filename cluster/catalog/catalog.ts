@@ -14,6 +14,7 @@ import { ingressNginx } from './ingress-nginx/ingress-nginx.ts';
 import { kafkaOperator } from './kafka-operator/kafka-operator.ts';
 import { kamaji } from './kamaji/kamaji.ts';
 import { kubeOvn } from './kube-ovn/kube-ovn.ts';
+import { kubePrometheus } from './kube-prometheus/kube-prometheus.ts';
 import { kubeStateMetrics } from './kube-state-metrics/kube-state-metrics.ts';
 import { kubevirt } from './kubevirt/kubevirt.ts';
 import { kubevirtCdi } from './kubevirt-cdi/kubevirt-cdi.ts';
@@ -24,6 +25,7 @@ import { loki } from './loki/loki.ts';
 import { mariadbOperator } from './mariadb-operator/mariadb-operator.ts';
 import { metallb } from './metallb/metallb.ts';
 import { metricsServer } from './metrics-server/metrics-server.ts';
+import { monitoring } from './monitoring/monitoring.ts';
 import { multus } from './multus/multus.ts';
 import { nats } from './nats/nats.ts';
 import { network } from './network/network.ts';
@@ -66,12 +68,14 @@ export const catalog: readonly Component[] = [
   kamaji,
   clusterApi,
   etcdOperator,
+  kubePrometheus,
   victoriaMetrics,
   kubeStateMetrics,
   nodeExporter,
   loki,
   fluentBit,
   grafana,
+  monitoring,
   objectstorageController,
   seaweedfs,
   postgresOperator,

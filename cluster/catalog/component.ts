@@ -1,3 +1,4 @@
+import type { PlatformSettings } from '../../core/rack-spec/keys/platform.ts';
 import type { KubeObject } from '../kube/kube-object.ts';
 import type { PlatformFacts } from './platform-facts.ts';
 import type { ReadyRule } from './ready-rule.ts';
@@ -42,10 +43,14 @@ export interface Component {
   readonly needs?: readonly string[];
   /** Components that must be ready first, but only if they are selected anyway. */
   readonly after?: readonly string[];
+  /** A profile leaves it out if `platform.without` lists one of its `needs`, which is otherwise an error. */
+  readonly isOptional?: true;
   /** The gate that stays closed until this component is ready. */
   readonly provides?: Gate;
   /** What it requires of the machines. These must be in place at install time. */
   readonly node?: NodeRequirements;
+  /** A machine config patch for the control planes, if the settings call for one. */
+  readonly controlPlaneConfig?: (settings: PlatformSettings) => Readonly<Record<string, unknown>> | undefined;
   /** Every known image that it runs, including those of its `config`. */
   readonly images: readonly string[];
   /** Releases that its operator downloads itself, as `NAME:VERSION` in a mirror, with the URLs of their files by name. */

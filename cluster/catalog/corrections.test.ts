@@ -84,7 +84,7 @@ describe('chart workarounds', () => {
       'spec.deployment.spec.template.spec.volumes.0.persistentVolumeClaim.claimName',
       'grafana-pvc',
     );
-    expect(made('grafana', 'Grafana')).toHaveProperty('spec', {});
+    expect(made('grafana', 'Grafana')).not.toHaveProperty('spec.persistentVolumeClaim');
   });
 
   it("OnCall does not run the Redis operator's vulnerable default image", () => {

@@ -16,3 +16,10 @@ export function nodeRequirements(spec: RackSpec): readonly (NodeRequirements & {
     ...storageRequirements(spec, requiring),
   ];
 }
+
+/** Lists the machine config patches that the platform needs on control planes only. */
+export function controlPlanePatches({ platform, cluster }: RackSpec): readonly Readonly<Record<string, unknown>>[] {
+  if (platform === undefined) return [];
+  const { components } = selectComponents(platform, cluster.cni);
+  return components.map((one) => one.controlPlaneConfig?.(platform)).filter((config) => config !== undefined);
+}

@@ -40,6 +40,7 @@ export interface PlatformFacts {
   readonly copies: number;
   /** The LINSTOR controller and satellites use mutual TLS. */
   readonly hasLinstorTls?: true;
+  readonly monitoring: NonNullable<PlatformSettings['monitoring']>;
   /** The node agent image. */
   readonly agentImage: string | undefined;
   readonly clusterAgent: AgentObjects;
@@ -102,6 +103,7 @@ export function platformFacts(spec: RackSpec, components: readonly { readonly id
     pools: pools.filter((pool) => pool.nodes > 0),
     copies: spec.storage?.replicas ?? 3,
     ...(platform?.linstorTls ? { hasLinstorTls: true } : {}),
+    monitoring: platform?.monitoring ?? {},
     agentImage: spec.nodeAgent,
     clusterAgent: agentObjects(spec),
     serviceAddresses: platform?.serviceAddresses ?? [],

@@ -5,7 +5,7 @@ const minimal = ['cilium', 'cert-manager', 'linstor', 'metallb'];
 const distro = [
   ...minimal,
   ...['gateway-api', 'ingress-nginx', 'metrics-server', 'vertical-pod-autoscaler'],
-  ...['victoria-metrics', 'kube-state-metrics', 'node-exporter', 'loki', 'fluent-bit', 'grafana'],
+  ...['victoria-metrics', 'kube-state-metrics', 'node-exporter', 'loki', 'fluent-bit', 'grafana', 'monitoring'],
   ...['postgres-operator', 'mariadb-operator', 'clickhouse-operator', 'kafka-operator', 'redis-operator'],
   ...['rabbitmq-operator', 'rabbitmq-topology'],
 ];

@@ -7,7 +7,6 @@
  */
 export const releasedImages: Readonly<Record<string, string>> = {
   'chrislusf/seaweedfs:4.31': 'e14ad400e28c811fe8426dc08abf248ec722b9f017713290a9b84a54557f45c2',
-  'docker.io/grafana/grafana:10.4.3': 'b7fcb534f7b3512801bb3f4e658238846435804deb479d105b5cdc680847c272',
   'docker.io/grafana/loki:3.7.6': 'efd47c67f9bac88ca29bcf8cb997d9ab29d1848bd0aff579282295542a745952',
   'ghcr.io/ferretdb/ferretdb:2.7.0': '5706414241eb84f0515512c37b46db0f1b1eac9e5ceb7e4c2523211c184b1985',
   'ghcr.io/ferretdb/postgres-documentdb:17-0.107.0-ferretdb-2.7.0':
@@ -35,14 +34,11 @@ export const releasedImages: Readonly<Record<string, string>> = {
     '631ade5aced9ffb248f2725759c7d37376d596875b05f6a331a12342a281a1ce',
   'quay.io/metallb/controller:v0.16.1': 'f51ab515de9ccd20dc3dccb093e48df8adddac019326c456f449e55ba91b6420',
   'quay.io/metallb/speaker:v0.16.1': '16561e96531e1852d5c229ad7fae6e994dcfa983ff7f4de6b6208b34a4e2ddbc',
-  'quay.io/prometheus/node-exporter:v1.9.0': 'c99d7ee4d12a38661788f60d9eca493f08584e2e544bbd3b3fca64749f86b848',
   'registry.k8s.io/autoscaling/vpa-admission-controller:1.5.1':
     '9928d59477fb27e511f545aba976b4f5196ac4ca9779f26fc50fc7228986f013',
   'registry.k8s.io/autoscaling/vpa-recommender:1.5.1':
     'e629c61b75ebec1c2db0a9657de975b116458e4e4b5d847fa402159d993dfd3b',
   'registry.k8s.io/autoscaling/vpa-updater:1.5.1': 'cba2aa4b323968de80a3d77429ee67fb456d8eaf3487475ab75a5d705539f018',
-  'registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.15.0':
-    'db384bf43222b066c378e77027a675d4cd9911107adba46c2922b3a55e10d6fb',
   'registry.k8s.io/metrics-server/metrics-server:v0.7.2':
     'ffcb2bf004d6aa0a17d90e0247cf94f2865c8901dcab4427034c341951c239f9',
   'registry.k8s.io/sig-storage/csi-attacher:v4.10.0':
@@ -76,6 +72,4 @@ export const releasedImages: Readonly<Record<string, string>> = {
     '9dade8f2f3ab29e3919c41b343f8d77b12178ac51f25574d7ed2d45a3e3ef69d',
   'registry.k8s.io/sig-storage/snapshot-validation-webhook:v8.0.1':
     '7f058f8b3faac68d93c0abf2b97532820ec8ffff944f5919ce7039506ca24cbd',
-  'victoriametrics/victoria-metrics:v1.136.0': '593b533bfbea439f2fd8aed306294cb6a5b362e7932681ebb476cc6aaef70841',
-  'victoriametrics/vmagent:v1.136.0': '30efe54696dfb352fe89a1a8b0c977cfce5507f81b85741632bd810fa3e4fe86',
 };

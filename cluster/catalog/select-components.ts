@@ -45,7 +45,7 @@ export function selectComponents(platform: PlatformSettings | undefined, cni: 'n
     for (const need of component.needs ?? []) select(need, id);
     if (component.provides !== undefined) select(component.provides);
   };
-  for (const id of profiles[platform.profile]) select(id);
+  for (const id of profiles[platform.profile]) if (!isLeftOut(id, platform)) select(id);
   for (const [at, id] of platform.with.entries()) {
     if (left.has(id)) refuse(['with', at], `${id} is also listed in platform.without; allowed: one of the two`);
     else if (known(id, ['with', at])) select(id);
@@ -77,6 +77,11 @@ function versionProblems({ versions = {} }: PlatformSettings): readonly Platform
       path: ['platform', 'versions', id],
       message: `${id} has no version that can be set; allowed: ${allowed.join(', ')}`,
     }));
+}
+
+function isLeftOut(id: string, { without }: PlatformSettings): boolean {
+  const { isOptional = false, needs = [] } = find(id) ?? {};
+  return isOptional && needs.some((need) => without.includes(need));
 }
 
 const find = (id: string) => catalog.find((one) => one.id === id);

@@ -90,7 +90,7 @@ describe('renderTree', () => {
   });
 
   describe('with a mirror', () => {
-    const all = { with: catalog.map(({ id }) => id) };
+    const all = { with: catalog.map(({ id }) => id), monitoring: { oncallPlugin: 'https://mirror.lab/oncall.zip' } };
     const source = {
       charts: 'oci://mirror.lab/charts',
       manifests: 'https://mirror.lab/files',

@@ -52,7 +52,8 @@ describe('a service', () => {
         typeof value === 'object' ? Object.keys(value as object).map((inner) => [chart, key, inner]) : [[chart, key]],
       );
     });
-    expect(paths.filter(([chart = '', ...path]) => !chartFacts(chart).hasValue(path))).toEqual([]);
+    const values = paths.filter((path) => !path.join().includes('template-block'));
+    expect(values.filter(([chart = '', ...path]) => !chartFacts(chart).hasValue(path))).toEqual([]);
     expect(paths).toEqual(
       expect.arrayContaining([
         ['nats', 'config', 'jetstream'],

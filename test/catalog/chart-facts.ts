@@ -6,6 +6,8 @@ export interface ChartFacts {
   readonly images: readonly string[];
   /** Its CRDs, workloads, certificates and namespaces. */
   readonly objects: readonly { readonly kind: string; readonly name: string }[];
+  /** The dashboards that we refer to, as `NAMESPACE/CONFIGMAP/KEY`. */
+  readonly dashboards: readonly string[];
   /** Some of its pods exceed the `baseline` Pod Security level. */
   readonly needsPrivileged: boolean;
   /** Whether a path is one of its values, or lies inside a free-form value. */
@@ -23,6 +25,7 @@ export function chartFacts(component: string): ChartFacts {
     version: all('version')[0]?.[0] ?? '',
     images: all('image').map(([image = '']) => image),
     objects: all('object').map(([kind = '', name = '']) => ({ kind, name })),
+    dashboards: all('dashboard').flat(),
     needsPrivileged: all('needs').length > 0,
     hasValue: (path) =>
       values.has(pathOf(path)) || path.some((_, length) => values.get(pathOf(path.slice(0, length))) === true),

@@ -167,6 +167,7 @@ export const suites: readonly Suite[] = [
       binary('setpriv', 'util-linux'),
       binary('haproxy', 'haproxy'),
       binary('nats-server', 'nats-server'),
+      binary('promtool', 'prometheus'),
       binary('curl', 'curl'),
       binary('dnsmasq', 'dnsmasq-base'),
       binary('openssl', 'openssl'),

@@ -98,7 +98,7 @@ describe('rackwright service new', () => {
   it('lists the available services and what the others are missing', async () => {
     expect(await run('service list')).toBe(0);
     expect(world.said.out).toMatch(
-      /^postgres +version=v18 replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi +none/m,
+      /^postgres +version=v18 replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi( \w+=\S+)* +none/m,
     );
     expect(world.said.out).toMatch(/^balancer .* platform\.serviceAddresses/m);
     expect(world.said.out).toMatch(/^vm +disk=\? key=\? type=u1\.medium +kubevirt-cdi/m);

@@ -54,7 +54,13 @@ export const cilium: Component = {
     rollOutCiliumPods: true,
     resources: memoryBounds('256Mi', '4Gi'),
     initResources: memoryBounds('32Mi', '512Mi'),
-    operator: { replicas: replicas(2), rollOutPods: true, resources: memoryBounds('64Mi', '1Gi') },
+    operator: {
+      replicas: replicas(2),
+      rollOutPods: true,
+      resources: memoryBounds('64Mi', '1Gi'),
+      ...(has('monitoring') ? { dashboards: { enabled: true } } : {}),
+    },
+    ...(has('monitoring') ? { prometheus: { enabled: true }, dashboards: { enabled: true } } : {}),
     envoy: { rollOutPods: true, resources: memoryBounds('64Mi', '2Gi') },
     hubble: { enabled: false },
     // Read when the operator starts, so the Gateway API CRDs must exist by then.

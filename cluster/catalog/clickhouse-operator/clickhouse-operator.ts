@@ -16,7 +16,8 @@ export const clickhouseOperator: Component = {
     digest: '1c3e7c233c697143ae098d7109e4e49be4a9e109f1f688aceed7e0736984da0c',
   },
   namespace: { name: 'clickhouse-operator' },
-  values: ({ dnsDomain }) => ({
+  values: ({ dnsDomain, has }) => ({
+    ...(has('monitoring') ? { dashboards: { enabled: true } } : {}),
     configs: {
       files: {
         'config.yaml': {

@@ -8,8 +8,8 @@ export const fluentBit: Component = {
   chart: {
     repository: 'https://fluent.github.io/helm-charts',
     name: 'fluent-bit',
-    version: '0.48.9',
-    digest: 'bbc6500b93ab4dca44872d6ab9fb0ac6b84409202c952a6802b62ef03c5e6dc8',
+    version: '0.58.1',
+    digest: 'fc2235278cdb4e76befb8520464a66ff459c6d7711bbbc8755dedcc32799877b',
   },
   namespace: { name: 'fluent-bit', privileged: true },
   values: ({ dnsDomain }) => ({
@@ -29,5 +29,5 @@ export const fluentBit: Component = {
     },
   }),
   needs: ['loki'],
-  images: ['cr.fluentbit.io/fluent/fluent-bit:3.2.8', 'busybox:latest'],
+  images: ['cr.fluentbit.io/fluent/fluent-bit:5.1.1', 'busybox:latest'],
 };

@@ -13,7 +13,8 @@ export const kafkaOperator: Component = {
     digest: '0f8a50b2f19bd99482f9fd6e17cf42902f72f9e594a136813ac3f0b7af422efd',
   },
   namespace: { name: 'kafka-operator' },
-  values: ({ dnsDomain }) => ({
+  values: ({ dnsDomain, has }) => ({
+    ...(has('monitoring') ? { dashboards: { enabled: true } } : {}),
     watchAnyNamespace: true,
     kubernetesServiceDnsDomain: dnsDomain,
     generateNetworkPolicy: false,

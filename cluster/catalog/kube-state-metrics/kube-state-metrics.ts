@@ -1,4 +1,5 @@
 import type { Component } from '../component.ts';
+import { fluxStateValues } from './flux-state.ts';
 
 export const kubeStateMetrics: Component = {
   id: 'kube-state-metrics',
@@ -8,10 +9,10 @@ export const kubeStateMetrics: Component = {
   chart: {
     repository: 'https://prometheus-community.github.io/helm-charts',
     name: 'kube-state-metrics',
-    version: '5.30.1',
-    digest: 'eedec8c7693620f316d993fc0d60e8308cdae6b3ebce9cbb8b7173d1e50c0704',
+    version: '8.4.0',
   },
   namespace: { name: 'kube-state-metrics' },
+  values: ({ has }) => (has('monitoring') ? fluxStateValues : {}),
   needs: ['network'],
-  images: ['registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.15.0'],
+  images: ['registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.20.0'],
 };

@@ -8,10 +8,9 @@ export const nodeExporter: Component = {
   chart: {
     repository: 'https://prometheus-community.github.io/helm-charts',
     name: 'prometheus-node-exporter',
-    version: '4.44.1',
-    digest: '49e2bf5f14f1087fcdf59f06fca1c387e77206c2a7ec8b88940be685930363c0',
+    version: '4.56.1',
   },
   namespace: { name: 'node-exporter', privileged: true },
   needs: ['network'],
-  images: ['quay.io/prometheus/node-exporter:v1.9.0'],
+  images: ['quay.io/prometheus/node-exporter:v1.12.1'],
 };

@@ -15,6 +15,7 @@ export const postgresOperator: Component = {
     digest: '668e065ff53508d58238788fd35b355a925060843629a951df0e6a9362e6d32f',
   },
   namespace: { name: 'cnpg-system' },
+  values: ({ has }) => (has('monitoring') ? { monitoring: { grafanaDashboard: { create: true } } } : {}),
   needs: ['cert-manager'],
   images: ['ghcr.io/cloudnative-pg/cloudnative-pg:1.30.0'],
   isRetained: true,

@@ -20,6 +20,15 @@ const blockMark = 'rackwright.dev/template-block';
  */
 export const inBlock = (action: string, object: KubeObject): KubeObject => ({ ...object, [blockMark]: action });
 
+/**
+ * Wraps some fields of an object in a template action. Spread the result into the object, after at least one other
+ * field if the object is an item of a list.
+ */
+export function fieldsInBlock(action: string, fields: object): object {
+  const mark = `${blockMark}/${Object.keys(fields).join('/')}`;
+  return { [`${mark}/start`]: unquoted(`{{- ${action} }}`), ...fields, [`${mark}/end`]: unquoted('{{- end }}') };
+}
+
 export const isInBlock = (object: KubeObject): boolean => blockMark in object;
 
 const asItIs: ScalarTag = {
@@ -45,6 +54,6 @@ function documentOf(marked: object): string {
       node.type = node.value.includes('\n') ? Scalar.BLOCK_LITERAL : Scalar.QUOTE_SINGLE;
     },
   });
-  const text = document.toString({ lineWidth: 0 });
+  const text = document.toString({ lineWidth: 0 }).replaceAll(new RegExp(`${blockMark}/\\S+: `, 'g'), '');
   return action === undefined ? text : `{{ ${action} }}\n${text}---\n{{ end }}\n`;
 }

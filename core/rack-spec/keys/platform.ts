@@ -34,6 +34,25 @@ export const platformSettings = z.strictObject({
     .boolean()
     .optional()
     .describe('Use mutual TLS between the LINSTOR controller and its satellites. Off if omitted.'),
+  monitoring: z
+    .strictObject({
+      etcd: z
+        .boolean()
+        .optional()
+        .describe('Scrape etcd. This changes the machine config of the control planes. Off if omitted.'),
+      agent: z
+        .string()
+        .regex(/^([\w.-]+|\[[\da-f:]+\]):\d{1,5}$/, { error: 'must be HOST:PORT, such as 10.0.0.1:9464' })
+        .optional()
+        .describe('Address at which the cluster reaches `rackwright agent --metrics`.'),
+      oncallPlugin: z
+        .string()
+        .regex(/^https?:\/\/[^@\s]+$/, { error: 'must be a URL such as https://files.example/oncall.zip' })
+        .optional()
+        .describe('URL of the zip file of the OnCall plugin for Grafana, instead of grafana.com.'),
+    })
+    .optional()
+    .describe('Settings of the `monitoring` and `oncall` components.'),
   serviceAddresses: z
     .array(addressRange)
     .default([])

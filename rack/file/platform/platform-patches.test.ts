@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkPatches, kernelModules } from '../../../talos/index.ts';
 import { loadRackFile } from '../load-rack-file.ts';
 
-const load = async (talos: string, more = '') => {
+const load = async (talos: string, more = '', platform = '{ profile: full }') => {
   const text = `apiVersion: rackwright.dev/v1alpha1
 kind: Rack
 name: lab
@@ -15,7 +15,7 @@ boot: { uki: { amd64: uki.efi } }
 flux: { manifest: install.yaml, source: { kind: OCIRepository, url: 'oci://registry.lab/fleet', tag: latest } }
 machines:
   - { name: cp-1, role: controlplane, mac: '52:54:00:00:00:01', address: 10.0.0.11, disk: { serial: S1 } }
-platform: { profile: full }
+platform: ${platform}
 ${more}`;
   const files = { readText: () => Promise.resolve(undefined) };
   return (await loadRackFile({ file: 'rack.yaml', text, directory: '/rack' }, files)).spec;
@@ -31,6 +31,13 @@ describe('withPlatformPatches', () => {
       expect(kernelModules(spec, machine)).toEqual(['drbd', 'drbd_transport_tcp', 'dm-thin-pool']);
     },
   );
+
+  it.each(['v1.11.6', 'v1.13.9', 'v1.15.0'])('exposes etcd metrics on Talos %s only on request', async (version) => {
+    expect((await load(version)).patches?.controlplane).toBeUndefined();
+    const spec = await load(version, '', '{ profile: full, monitoring: { etcd: true } }');
+    expect(JSON.stringify(spec.patches?.controlplane)).toContain('http://127.0.0.1:2381');
+    expect(checkPatches(spec, spec.machines[0]!).refused).toEqual([]);
+  });
 
   it("is applied before the operator's patches", async () => {
     const own = 'patches: { all: [{ inline: { machine: { sysctls: { a: "1" } } } }] }\n';

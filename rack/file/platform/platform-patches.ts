@@ -1,5 +1,5 @@
 import { talosAccessPatch } from '../../../cluster/catalog/cluster-agent/agent-objects.ts';
-import { dig, digList, digText, nodeRequirements } from '../../../cluster/index.ts';
+import { controlPlanePatches, dig, digList, digText, nodeRequirements } from '../../../cluster/index.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 
 /**
@@ -13,8 +13,14 @@ export function withPlatformPatches(given: RackSpec): RackSpec {
   const needed = nodeRequirements(spec).flatMap(({ config }) =>
     config === undefined || createdFiles(config).some(isOwn) ? [] : [{ inline: { ...config } }],
   );
-  if (needed.length === 0) return spec;
-  return { ...spec, patches: { ...spec.patches, all: [...needed, ...own] } };
+  const onControlPlanes = controlPlanePatches(spec).map((config) => ({ inline: { ...config } }));
+  const added = {
+    ...(needed.length === 0 ? {} : { all: [...needed, ...own] }),
+    ...(onControlPlanes.length === 0
+      ? {}
+      : { controlplane: [...onControlPlanes, ...(spec.patches?.controlplane ?? [])] }),
+  };
+  return Object.keys(added).length === 0 ? spec : { ...spec, patches: { ...spec.patches, ...added } };
 }
 
 function withTalosAccess(spec: RackSpec): RackSpec {

@@ -160,13 +160,14 @@ describe('real nginx with the config of an HTTP cache', () => {
 });
 
 describe('real HAProxy with the config of a balancer', () => {
-  it('passes connections to every target', async () => {
+  it('passes connections to every target, and serves metrics', async () => {
     const named = (name: string) =>
       listen(createServer((_request, response) => response.writeHead(200, { connection: 'close' }).end(name)));
     const targets = `127.0.0.1:${await named('first')},127.0.0.1:${await named('second')}`;
     const { config } = await configOf('balancer', { targets });
-    const [port, dns] = await freePorts(2);
+    const [port, dns, metrics] = await freePorts(3);
     const local = config
+      .replace('bind :8404', `bind 127.0.0.1:${metrics}`)
       .replace('bind :8080', `bind 127.0.0.1:${port}`)
       .replace('parse-resolv-conf', `nameserver local 127.0.0.1:${dns}`);
     await writeFile(join(folder, 'haproxy.cfg'), local);
@@ -176,5 +177,8 @@ describe('real HAProxy with the config of a balancer', () => {
       answers.add(await (await fetch(`http://127.0.0.1:${port}`)).text());
       expect(answers).toEqual(new Set(['first', 'second']));
     }, soon);
+    expect(await (await fetch(`http://127.0.0.1:${metrics}/metrics`)).text()).toContain(
+      'haproxy_backend_active_servers{proxy="targets"} 2',
+    );
   });
 });

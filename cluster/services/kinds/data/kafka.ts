@@ -1,6 +1,7 @@
 import { unquoted } from '../../chart/template-text.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { metricsRule, withMetrics } from '../../service-metrics.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
@@ -22,8 +23,9 @@ export const kafka = defineService({
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('2Gi', '1Gi'),
+    metrics: metricsRule,
   },
-  objects: ({ name, namespace, values }) => {
+  objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
     const copied = unquoted('{{ min 3 .Values.replicas }}');
     const inStep = unquoted('{{ min 2 .Values.replicas }}');
@@ -47,7 +49,10 @@ export const kafka = defineService({
               'transaction.state.log.min.isr': inStep,
               'min.insync.replicas': inStep,
             },
+            ...withMetrics(facts, { metricsConfig: { type: 'strimziMetricsReporter' } }),
           },
+          // Reports topics and consumer lag.
+          ...withMetrics(facts, { kafkaExporter: { resources: podResources({ cpu: '10m', memory: '128Mi' }) } }),
           entityOperator: { topicOperator: {}, userOperator: {} },
         },
       },

@@ -1,6 +1,7 @@
 import { unquoted } from '../../chart/template-text.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
@@ -10,6 +11,7 @@ import { releaseImage, releaseImages, versionRule } from '../../values/version-r
 const passwordIn = (name: string) => ({ name, key: 'password', generate: true });
 
 const repository = 'docker-registry1.mariadb.com/library/mariadb';
+const exporter = 'quay.io/prometheus/mysqld-exporter:v0.19.0';
 const releases = [
   { series: 'v11.4', tag: '11.4.12', endOfLife: '2029-05-29' },
   { series: 'v11.8', tag: '11.8.8', endOfLife: '2028-06-04' },
@@ -26,6 +28,7 @@ export const mariadb = defineService({
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
+    metrics: metricsRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -48,12 +51,15 @@ export const mariadb = defineService({
           // The default allows about 40 seconds. A server that is killed while it initializes never gets its password.
           startupProbe: { failureThreshold: 30 },
           affinity: { antiAffinityEnabled: true },
+          ...withMetrics(facts, {
+            metrics: { enabled: true, exporter: { image: exporter, resources: exporterResources } },
+          }),
         },
       },
     ];
   },
   ready: [{ apiVersion: 'k8s.mariadb.com/v1alpha1', kind: 'MariaDB', condition: 'Ready' }],
-  images: releaseImages(repository, releases),
+  images: [...releaseImages(repository, releases), exporter],
   access: ({ name, values }) =>
     `at ${name}${values.replicas === '1' ? '' : '-primary'}:3306, as app with the Secret ${name}-app`,
 });

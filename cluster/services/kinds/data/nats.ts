@@ -3,6 +3,7 @@ import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { inBlock, unquoted } from '../../chart/template-text.ts';
 import { claimOf, hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
@@ -13,7 +14,7 @@ const releases = [
   { series: 'v2.12', tag: '2.12.15-alpine' },
   { series: 'v2.14', tag: '2.14.5-alpine' },
 ];
-const images = [...releaseImages('nats', releases), natsReloader];
+const images = [...releaseImages('nats', releases), natsReloader, 'natsio/prometheus-nats-exporter:0.20.1'];
 
 export const nats = defineService({
   id: 'nats',
@@ -25,6 +26,7 @@ export const nats = defineService({
     size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('100m'),
     memory: amount('512Mi', '128Mi'),
+    metrics: metricsRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -46,6 +48,7 @@ export const nats = defineService({
         topologySpreadConstraints: { 'kubernetes.io/hostname': { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' } },
       },
       natsBox: { enabled: false },
+      ...withMetrics(facts, { promExporter: { enabled: true, merge: { resources: exporterResources } } }),
     };
     // The release and its source are in the platform's namespace, where the mirror credentials are.
     const release = {

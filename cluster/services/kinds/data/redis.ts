@@ -2,12 +2,14 @@ import { redisFailoverLabels } from '../../../catalog/redis-operator/redis-opera
 import { unquoted } from '../../chart/template-text.ts';
 import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
 const repository = 'redis';
+const exporter = 'oliver006/redis_exporter:v1.89.0';
 const releases = [
   { series: 'v6.2', tag: '6.2.24-alpine', endOfLife: '2027-04-01' },
   { series: 'v7.2', tag: '7.2.16-alpine', endOfLife: '2029-12-01' },
@@ -26,6 +28,7 @@ export const redis = defineService({
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
+    metrics: metricsRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -45,6 +48,7 @@ export const redis = defineService({
             image,
             replicas,
             resources: podResources(values),
+            ...withMetrics(facts, { exporter: { enabled: true, image: exporter, resources: exporterResources } }),
             storage: {
               keepAfterDeletion: true,
               persistentVolumeClaim: {
@@ -63,7 +67,7 @@ export const redis = defineService({
     { apiVersion: 'apps/v1', kind: 'StatefulSet', name: `rfr-${name}`, namespace },
     { apiVersion: 'apps/v1', kind: 'Deployment', name: `rfs-${name}`, namespace },
   ],
-  images: releaseImages(repository, releases),
+  images: [...releaseImages(repository, releases), exporter],
   access: ({ name }) => `through Sentinel at rfs-${name}:26379, with the password in the Secret ${passwordOf(name)}`,
   blocksDrains: ({ values }) => values.replicas === '1' || values.sentinels === '1',
   secret: ({ name }) => passwordOf(name),

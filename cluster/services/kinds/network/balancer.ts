@@ -1,10 +1,14 @@
 import { haproxy } from '../../../catalog/haproxy/haproxy.ts';
 import { describeExternalAddress } from '../../external-access.ts';
 import { defineService } from '../../service-kind.ts';
+import { metricsRule } from '../../service-metrics.ts';
 import { port, targets } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
+import { ifEnabled } from '../../values/switch-rule.ts';
 import { cpuRule, replicaCountRule } from '../../values/value-rule.ts';
 import { fullAddress, proxyObjects, proxyPort } from './proxy-objects.ts';
+
+const metricsPort = 8404;
 
 export const balancer = defineService({
   id: 'balancer',
@@ -16,6 +20,7 @@ export const balancer = defineService({
     replicas: replicaCountRule(2),
     cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
+    metrics: metricsRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const settings = [
@@ -39,6 +44,12 @@ export const balancer = defineService({
       '{{- range $index, $target := splitList "," .Values.targets }}',
       `  server target-{{ add1 $index }} ${fullAddress('$target', facts.dnsDomain)}`,
       '{{- end }}',
+      `{{- ${ifEnabled('metrics')} }}`,
+      'frontend metrics',
+      '  mode http',
+      `  bind :${metricsPort}`,
+      '  http-request use-service prometheus-exporter',
+      '{{- end }}',
       '',
     ].join('\n');
     const image = haproxy.images.join();
@@ -50,6 +61,7 @@ export const balancer = defineService({
       command: ['haproxy', '-W', '-db', '-f'],
       settings,
       user: 65_534,
+      metricsPort,
     });
   },
   images: haproxy.images,

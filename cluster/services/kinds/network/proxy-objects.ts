@@ -1,7 +1,9 @@
+import { scrapeLabel } from '../../../catalog/monitoring/scrape-targets.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
-import { unquoted } from '../../chart/template-text.ts';
+import { fieldsInBlock, unquoted } from '../../chart/template-text.ts';
 import { exposeWithLoadBalancer } from '../../external-access.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
+import { ifEnabled } from '../../values/switch-rule.ts';
 
 interface Proxy {
   readonly name: string;
@@ -14,6 +16,8 @@ interface Proxy {
   /** The UID of the image. It owns the files in `volume`. */
   readonly user: number;
   readonly keepsClientAddress?: boolean;
+  /** The port of its metrics, which it serves if the value `metrics` is enabled. */
+  readonly metricsPort?: number;
   readonly volume?: { readonly path: string; readonly source: object };
 }
 
@@ -29,6 +33,9 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
   const { name, namespace, values, image, command, settings, user, volume, keepsClientAddress = false } = proxy;
   const replicas = unquoted(values.replicas);
   const pods = proxyPods(name);
+  const { metricsPort } = proxy;
+  const whenScraped = `{{ ${ifEnabled('metrics')} }}, { name: metrics, containerPort: ${metricsPort} }{{ end }}`;
+  const scraped = metricsPort === undefined ? {} : fieldsInBlock(ifEnabled('metrics'), { [scrapeLabel]: 'enabled' });
   const mounts = [
     { name: 'settings', mountPath: '/settings', readOnly: true },
     ...(volume === undefined ? [] : [{ name: 'data', mountPath: volume.path }]),
@@ -45,7 +52,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
         strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
         template: {
           // The config is part of the pod template, so a change restarts the pods immediately.
-          metadata: { labels: pods, annotations: { [settingsMark]: settings } },
+          metadata: { labels: { ...pods, ...scraped }, annotations: { [settingsMark]: settings } },
           spec: {
             affinity: onePodPerNode(pods),
             automountServiceAccountToken: false,
@@ -55,7 +62,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
                 name: 'proxy',
                 image,
                 command: [...command, '/settings/proxy.conf'],
-                ports: [{ containerPort: proxyPort }],
+                ports: unquoted(`[{ containerPort: ${proxyPort} }${metricsPort === undefined ? '' : whenScraped}]`),
                 readinessProbe: { tcpSocket: { port: proxyPort } },
                 resources: podResources(values),
                 volumeMounts: mounts,
