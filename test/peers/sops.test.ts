@@ -19,7 +19,10 @@ it('reads patches, variables and secrets.yaml that the real sops has encrypted',
   const run = (args: string[], more = {}) =>
     execa(process.execPath, [rackwright, ...args], { cwd, env: { ...env, ...more }, extendEnv: false, reject: false });
   const encrypt = async (name: string) =>
-    execa('sops', ['--encrypt', '--in-place', '--age', await identityToRecipient(identity), name], { cwd, env });
+    execa(`${prefix}/bin/sops`, ['--encrypt', '--in-place', '--age', await identityToRecipient(identity), name], {
+      cwd,
+      env,
+    });
 
   const example = await readFile('examples/three-nodes/rack.yaml', 'utf8');
   const keys = 'variablesFile: values.yaml\npatches:\n  all: [{ file: sealed.yaml }, { file: plain.yaml }]\n';
