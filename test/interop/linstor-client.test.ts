@@ -61,6 +61,7 @@ describe('python-linstor and the simulated controller', () => {
       linstorRequests.addCopy('vol1', 'n3', 'data'),
     ],
     ["resource_toggle_disk('n2', 'vol1', diskless=True)", linstorRequests.makeDiskless('vol1', 'n2')],
+    ["resource_toggle_disk('n3', 'vol1', diskless=True)", linstorRequests.makeDiskless('vol1', 'n3')],
     ["resource_toggle_disk('n3', 'vol1', 'data')", linstorRequests.fillPart('vol1', 'n3', 'data')],
     [
       "resource_modify('n3', 'vol1', {}, ['DrbdOptions/' + linstor.sharedconsts.KEY_DRBD_SKIP_DISK])",
