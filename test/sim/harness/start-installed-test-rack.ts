@@ -70,7 +70,7 @@ async function install(number: number, scenario: RackScenario, rackFile: string)
 /** Makes the snapshot once for all test processes. If that fails, the next test tries and reports its own failure. */
 async function shared(path: string, make: () => Promise<InstallSnapshot>): Promise<InstallSnapshot> {
   const lock = `${path}.lock`;
-  while ((await mkdir(lock, { recursive: true })) === undefined) await setTimeout(100);
+  while (!(await tryLock(lock))) await setTimeout(100);
   try {
     if (!existsSync(path)) {
       await writeFile(`${path}.new`, serialize(await make()));
@@ -81,3 +81,13 @@ async function shared(path: string, make: () => Promise<InstallSnapshot>): Promi
   }
   return deserialize(await readFile(path)) as InstallSnapshot;
 }
+
+/** Not a recursive mkdir, which fails if the holder removes the directory while it is being checked. */
+const tryLock = (lock: string): Promise<boolean> =>
+  mkdir(lock).then(
+    () => true,
+    (thrown: unknown) => {
+      if ((thrown as NodeJS.ErrnoException).code !== 'EEXIST') throw thrown;
+      return false;
+    },
+  );
