@@ -6,6 +6,7 @@ import { type InstanceProblem, invalidInstance, problemUnless } from '../deliver
 import { requiredLayers } from '../delivery/required-layers.ts';
 import { isTenantPath, tenantFolder, tenantNamespace, tenantPathForm } from '../tenants/tenant-path.ts';
 import { serviceRelease } from './chart/service-release.ts';
+import { featureRemarks } from './feature-remarks.ts';
 import { lacksAddressPool, rulesOf, type ServiceKind } from './service-kind.ts';
 import { serviceKinds } from './service-kinds.ts';
 import { readValues } from './values/read-values.ts';
@@ -47,6 +48,7 @@ export function renderServiceInstance(request: ServiceRequest, spec: RackSpec): 
   const secret = kind.secret?.(instance);
   const remarks = [
     `Connect ${kind.access(instance)}.`,
+    ...featureRemarks(kind, instance),
     ...(kind.blocksDrains?.(instance) ? [drainWarning] : []),
     ...(secret === undefined
       ? []

@@ -106,7 +106,7 @@ describe('a tenant', () => {
     const groups = ordered
       .filter(({ metadata }) => metadata.namespace?.startsWith('tenant-'))
       .map(({ apiVersion }) => apiVersion.split('/')[0] ?? '')
-      .filter((group) => !/^(v1|apps|policy|rbac\.authorization\.k8s\.io|cilium\.io)$/.test(group));
+      .filter((group) => !/^(v1|apps|batch|policy|rbac\.authorization\.k8s\.io|cilium\.io)$/.test(group));
     const role = tenant('shop').objects.find(({ metadata }) => metadata.name === 'tenant-view');
     const rules = digList(role, 'rules');
     expect(dig(rules[0], 'apiGroups')).toEqual(expect.arrayContaining([...new Set(groups)]));

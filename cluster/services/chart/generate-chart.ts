@@ -4,9 +4,10 @@ import { withPinnedImages } from '../../charts/pins.ts';
 import { type TreeFile, treeFile } from '../../delivery/tree-file.ts';
 import type { KubeObject } from '../../kube/kube-object.ts';
 import type { ServiceChart } from '../service-kind.ts';
+import { uniqueNamesGuard } from '../values/list-rule.ts';
 import { defaultValues, valuesSchema } from '../values/values-schema.ts';
 import { changeGuard } from './change-guard.ts';
-import { templateText } from './template-text.ts';
+import { isRemovable, templateText } from './template-text.ts';
 
 /** A Helm chart generated for one rack. */
 export interface GeneratedChart {
@@ -32,9 +33,14 @@ export function generateChart(chart: ServiceChart, facts: PlatformFacts): Genera
     { path: `${name}/values.schema.json`, text: `${JSON.stringify(valuesSchema(chart.values, facts), null, 2)}\n` },
     {
       path: `${name}/templates/objects.yaml`,
-      text: templateText(withPinnedImages(objects, facts.pins).map(withKeepPolicy)),
+      text: templateText(
+        withPinnedImages(objects, facts.pins).map((one) => (isRemovable(one) ? one : withKeepPolicy(one))),
+      ),
     },
     ...(guard === undefined ? [] : [{ path: `${name}/templates/installed.yaml`, text: guard }]),
+    ...Object.entries(chart.values).flatMap(([key, { hasUniqueNames }]) =>
+      hasUniqueNames ? { path: `${name}/templates/unique-${key}.yaml`, text: uniqueNamesGuard(key) } : [],
+    ),
   ];
   const hash = createHash('sha256')
     .update(JSON.stringify([description, files]))

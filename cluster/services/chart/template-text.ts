@@ -25,9 +25,19 @@ export const inBlock = (action: string, object: KubeObject): KubeObject => ({ ..
  * field if the object is an item of a list.
  */
 export function fieldsInBlock(action: string, fields: object): object {
-  const mark = `${blockMark}/${Object.keys(fields).join('/')}`;
+  const mark = `${blockMark}/${Object.keys(fields).join().replaceAll(/\W/g, '')}`;
   return { [`${mark}/start`]: unquoted(`{{- ${action} }}`), ...fields, [`${mark}/end`]: unquoted('{{- end }}') };
 }
+
+const removableMark = 'rackwright.dev/removable';
+
+/** Like `inBlock`, for an object that holds no data: Helm deletes it once the block no longer renders it. */
+export const whileWanted = (action: string, object: KubeObject): KubeObject => ({
+  ...inBlock(action, object),
+  [removableMark]: true,
+});
+
+export const isRemovable = (object: KubeObject): boolean => removableMark in object;
 
 export const isInBlock = (object: KubeObject): boolean => blockMark in object;
 
@@ -46,7 +56,11 @@ const asItIs: ScalarTag = {
 export const templateText = (objects: readonly object[]): string => objects.map(documentOf).join('---\n');
 
 function documentOf(marked: object): string {
-  const { [blockMark]: action, ...object } = marked as { readonly [blockMark]?: string };
+  const {
+    [blockMark]: action,
+    [removableMark]: _removable,
+    ...object
+  } = marked as { readonly [blockMark]?: string; readonly [removableMark]?: true };
   const document = new Document(object, { compat: 'yaml-1.1', aliasDuplicateObjects: false, customTags: [asItIs] });
   visit(document, {
     Scalar(_, node) {

@@ -10,6 +10,10 @@ export interface ValueRule {
   readonly schema: (facts: PlatformFacts) => ValueSchema;
   /** The only allowed value when the earlier value `of` is 1. */
   readonly withSingle?: { readonly of: string; readonly is: string };
+  /** It must be `disabled` while the earlier value of this name is `none`. */
+  readonly requires?: string;
+  /** It is a list in which no name may occur twice. */
+  readonly hasUniqueNames?: true;
   /** Limits how the value of an installed service may change. */
   readonly change?: { readonly reason: string } & (
     | { readonly allows: 'none' | 'growth' }
@@ -76,6 +80,16 @@ export function oneOf(
     standard,
     allowed: (facts) => choices(facts).join(' or '),
     schema: (facts) => ({ type: typeof choices(facts)[0] === 'number' ? 'integer' : 'string', enum: choices(facts) }),
+  };
+}
+
+/** Allows only the default unless the rack has what the other choices need. `reason` says what it lacks. */
+export function onlyIf(rule: ValueRule, isPossible: (facts: PlatformFacts) => boolean, reason: string): ValueRule {
+  const only = (facts: PlatformFacts) => rule.standard?.(facts) ?? '';
+  return {
+    ...rule,
+    allowed: (facts) => (isPossible(facts) ? rule.allowed(facts) : `${only(facts)}, because ${reason}`),
+    schema: (facts) => (isPossible(facts) ? rule.schema(facts) : { type: 'string', enum: [only(facts)] }),
   };
 }
 

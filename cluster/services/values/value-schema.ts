@@ -3,6 +3,7 @@ export interface ValueSchema {
   readonly type: 'string' | 'integer' | readonly ['string', 'integer'];
   readonly enum?: readonly (string | number)[];
   readonly pattern?: string;
+  readonly not?: { readonly pattern: string };
   readonly maxLength?: number;
   readonly minimum?: number;
   readonly maximum?: number;
@@ -18,5 +19,6 @@ export function fitsSchema(text: string, schema: ValueSchema): boolean {
   const value = typedValue(text, schema);
   if (schema.enum?.includes(value) === false) return false;
   if (typeof value === 'number') return value >= minimum && value <= maximum;
+  if (schema.not !== undefined && new RegExp(schema.not.pattern).test(value)) return false;
   return type !== 'integer' && value.length <= maxLength && new RegExp(pattern).test(value);
 }

@@ -18,6 +18,17 @@ export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
           ],
         },
   );
+  const required = all.flatMap(([key, { requires }]) =>
+    requires === undefined
+      ? []
+      : {
+          anyOf: [
+            { properties: { [key]: { const: 'disabled' } } },
+            { properties: { [requires]: { not: { const: 'none' } } } },
+          ],
+        },
+  );
+  const allOf = [...together, ...required];
   return {
     type: 'object',
     additionalProperties: false,
@@ -25,7 +36,7 @@ export function valuesSchema(rules: Rules, facts: PlatformFacts): object {
     properties: Object.fromEntries(
       all.map(([key, { allowed, schema }]) => [key, { description: allowed(facts), ...schema(facts) }]),
     ),
-    ...(together.length === 0 ? {} : { allOf: together }),
+    ...(allOf.length === 0 ? {} : { allOf }),
   };
 }
 

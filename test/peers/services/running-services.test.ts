@@ -25,6 +25,7 @@ function publish() {
   const instances = [
     instance('nats', 'a', { version: 'v2.11' }),
     instance('disk', 'a'),
+    instance('postgres', 'a', { users: 'ann:admin,web:readonly' }),
     instance('bucket', 'old'),
     instance('bucket', 'new'),
   ];
@@ -79,7 +80,9 @@ beforeAll(async () => {
   cluster = await startEmptyCluster(programs, opened);
   const { client } = cluster;
   await client.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } });
-  for (const one of definitions.filter(({ metadata }) => /^(datavolumes|bucket)/.test(metadata.name)))
+  for (const one of definitions.filter(({ metadata }) =>
+    /^(datavolumes|bucket|clusters\.postgresql)/.test(metadata.name),
+  ))
     await client.apply(one);
   const expandable = { provisioner: 'linstor.csi.linbit.com', allowVolumeExpansion: true };
   await client.apply({
@@ -104,7 +107,7 @@ beforeAll(async () => {
   await publish();
   const run = await cluster.up({ ...rackWith({ profile: 'none' }), flux: { manifest: 'install.yaml', source } });
   expect((await run.result).failed).toEqual([]);
-  for (const name of ['nats-a', 'disk-a', 'bucket-old', 'bucket-new'])
+  for (const name of ['nats-a', 'disk-a', 'postgres-a', 'bucket-old', 'bucket-new'])
     await eventually(() => client.get(...helmRelease, name, namespace), 'status.history.0.status', 'deployed');
 });
 afterAll(() => opened.disposeAsync());
@@ -133,6 +136,20 @@ describe('running services, with the real Helm controller', () => {
     await edit('nats-a', { version: 'v2.12' });
     await eventually(natsRelease, 'spec.values.container.image.tag', '2.12.15-alpine');
     await refuses('v2.11', 'v2.12');
+  });
+
+  it('a removed PostgreSQL user is locked and loses its Secret, and the others keep their passwords', async () => {
+    const { client } = cluster;
+    const secret = (user: string) => client.get('v1', 'Secret', `postgres-a-user-${user}`, namespace);
+    const database = () => client.get('postgresql.cnpg.io/v1', 'Cluster', 'postgres-a', namespace);
+    const before = await secret('ann');
+    expect(before).toHaveProperty('data.password');
+    await edit('postgres-a', { users: 'ann:readonly' });
+    await eventually(database, 'spec.managed.roles.1', expect.objectContaining({ name: 'web', login: false }));
+    await vi.waitFor(async () => expect(await secret('web')).toBeUndefined(), soon);
+    expect((await secret('ann'))?.['data']).toEqual(before?.['data']);
+    await edit('postgres-a', { users: 'none' });
+    await eventually(database, 'spec.managed.roles.0', expect.objectContaining({ name: 'ann', login: false }));
   });
 
   it('a new bucket claim is bound to a Bucket of the chart, and an existing one is left alone', async () => {

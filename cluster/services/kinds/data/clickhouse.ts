@@ -1,7 +1,12 @@
 import type { KubeObject } from '../../../kube/kube-object.ts';
+import { backupJobs, backupRules } from '../../backups/backup-jobs.ts';
+import { clickhouseBackup, rcloneImage } from '../../backups/clickhouse-backup.ts';
 import { unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { claimOf, onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService, type ServiceInstance } from '../../service-kind.ts';
+import { clickhouseUsers } from '../../users/clickhouse-users.ts';
+import { userSecrets, usersRule } from '../../users/service-users.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule } from '../../values/value-rule.ts';
@@ -24,10 +29,14 @@ export const clickhouse = defineService({
     size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('1'),
     memory: amount('4Gi', '2Gi'),
+    users: usersRule,
+    external: externalRule,
+    ...backupRules,
   },
   objects: (instance) => {
     const { name, namespace, values, facts } = instance;
     const replicas = unquoted(values.replicas);
+    const image = releaseImage(images.server, releases, facts.pins);
     const server: KubeObject = {
       apiVersion: 'clickhouse.altinity.com/v1',
       kind: 'ClickHouseInstallation',
@@ -39,19 +48,26 @@ export const clickhouse = defineService({
           users: {
             'app/password': { valueFrom: { secretKeyRef: { name: passwordOf(name), key: 'password' } } },
             'app/networks/ip': '::/0',
+            ...clickhouseUsers(name),
           },
           zookeeper: { nodes: keeperNodes(instance) },
         },
-        ...podsOf(name, 'clickhouse', releaseImage(images.server, releases, facts.pins), values),
+        ...podsOf(name, 'clickhouse', image, values),
       },
     };
-    return [server, keeperOf(instance)];
+    return [
+      server,
+      keeperOf(instance),
+      userSecrets(name, namespace),
+      ...ifExternal({ name, namespace, pods: { 'clickhouse.altinity.com/chi': name } }, 8123, 9000),
+      ...backupJobs(name, namespace, clickhouseBackup(name, image, passwordOf(name))),
+    ];
   },
   ready: [
     { apiVersion: 'clickhouse.altinity.com/v1', kind: 'ClickHouseInstallation' },
     { apiVersion: 'clickhouse-keeper.altinity.com/v1', kind: 'ClickHouseKeeperInstallation' },
   ].map((kind) => ({ ...kind, field: 'status.status', is: 'Completed' })),
-  images: Object.values(images).flatMap((repository) => releaseImages(repository, releases)),
+  images: [...Object.values(images).flatMap((repository) => releaseImages(repository, releases)), rcloneImage],
   access: ({ name }) => `at clickhouse-${name}:8123 and 9000, as app with the Secret ${passwordOf(name)}`,
   secret: ({ name }) => passwordOf(name),
 });

@@ -1,5 +1,6 @@
 import { ferretdbImages, ferretdbObjects } from '../../../catalog/ferretdb/ferretdb-objects.ts';
 import { unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { amount } from '../../values/amount.ts';
@@ -16,10 +17,11 @@ export const ferretdb = defineService({
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),
+    external: externalRule,
   },
   objects: ({ name, namespace, values }) => {
     const replicas = unquoted(values.replicas);
-    return ferretdbObjects({
+    const objects = ferretdbObjects({
       name,
       namespace,
       replicas,
@@ -27,6 +29,7 @@ export const ferretdb = defineService({
       storage: { size: values.size, storageClass: values.volumes },
       resources: podResources(values),
     });
+    return [...objects, ...ifExternal({ name, namespace, pods: { 'app.kubernetes.io/name': name } }, 27_017)];
   },
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
   images: Object.values(ferretdbImages),

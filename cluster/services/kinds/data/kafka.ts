@@ -1,9 +1,10 @@
-import { unquoted } from '../../chart/template-text.ts';
+import { inBlock, unquoted } from '../../chart/template-text.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { metricsRule, withMetrics } from '../../service-metrics.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
+import { entriesOf, entryName, entrySetting, listRule } from '../../values/list-rule.ts';
 import { cpuRule, quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 import { byRelease, versionRule } from '../../values/version-rule.ts';
 
@@ -11,6 +12,9 @@ const releases = [
   { series: 'v4.2', tag: '4.2.1' },
   { series: 'v4.3', tag: '4.3.1' },
 ];
+
+/** An object name cannot contain `_`. The hash keeps `a_b` apart from `a-b`. */
+const topicId = `{{ replace "_" "-" ${entryName} }}-{{ sha256sum ${entryName} | trunc 6 }}`;
 
 export const kafka = defineService({
   id: 'kafka',
@@ -24,6 +28,10 @@ export const kafka = defineService({
     cpu: cpuRule('500m'),
     memory: amount('2Gi', '1Gi'),
     metrics: metricsRule,
+    topics: listRule(
+      '[a-z0-9]{1,30}([._-][a-z0-9]{1,30}){0,5}:[1-9][0-9]{0,3}',
+      'NAME:PARTITIONS, such as orders:12. NAME is unique and in lower case',
+    ),
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -80,6 +88,13 @@ export const kafka = defineService({
           template: { pod: { affinity: onePodPerNode({ ...cluster, 'strimzi.io/pool-name': name }) } },
         },
       },
+      // It stays when it is no longer listed, because deleting it deletes its messages.
+      inBlock(`range ${entriesOf('topics')}`, {
+        apiVersion: 'kafka.strimzi.io/v1',
+        kind: 'KafkaTopic',
+        metadata: { name: `${name}-${topicId}`, namespace, labels: cluster },
+        spec: { topicName: `{{ ${entryName} }}`, partitions: unquoted(`{{ ${entrySetting} }}`), replicas: copied },
+      }),
     ];
   },
   ready: [{ apiVersion: 'kafka.strimzi.io/v1', kind: 'Kafka', condition: 'Ready' }],

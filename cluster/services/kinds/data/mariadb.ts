@@ -1,7 +1,13 @@
-import { unquoted } from '../../chart/template-text.ts';
+import { backupJobs, backupRules } from '../../backups/backup-jobs.ts';
+import { mariadbBackup } from '../../backups/database-backups.ts';
+import { resticImage } from '../../backups/restic-backup.ts';
+import { fieldsInBlock, unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
+import { mariadbUsers } from '../../users/mariadb-users.ts';
+import { usersRule } from '../../users/service-users.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
@@ -29,9 +35,19 @@ export const mariadb = defineService({
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
     metrics: metricsRule,
+    users: usersRule,
+    external: externalRule,
+    ...backupRules,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
+    const image = releaseImage(repository, releases, facts.pins);
+    const primary = {
+      'app.kubernetes.io/name': 'mariadb',
+      'app.kubernetes.io/instance': name,
+      // The operator moves this label on a failover.
+      ...fieldsInBlock('if gt (int $.Values.replicas) 1', { 'k8s.mariadb.com/role': 'primary' }),
+    };
     return [
       {
         apiVersion: 'k8s.mariadb.com/v1alpha1',
@@ -39,7 +55,7 @@ export const mariadb = defineService({
         metadata: { name, namespace },
         spec: {
           replicas,
-          image: releaseImage(repository, releases, facts.pins),
+          image,
           replication: { enabled: hasMultipleReplicas },
           replicasAllowEvenNumber: true,
           rootPasswordSecretKeyRef: passwordIn(`${name}-root`),
@@ -56,10 +72,13 @@ export const mariadb = defineService({
           }),
         },
       },
+      ...mariadbUsers(name, namespace),
+      ...ifExternal({ name, namespace, pods: primary }, 3306),
+      ...backupJobs(name, namespace, mariadbBackup(name, image)),
     ];
   },
   ready: [{ apiVersion: 'k8s.mariadb.com/v1alpha1', kind: 'MariaDB', condition: 'Ready' }],
-  images: [...releaseImages(repository, releases), exporter],
+  images: [...releaseImages(repository, releases), exporter, resticImage],
   access: ({ name, values }) =>
     `at ${name}${values.replicas === '1' ? '' : '-primary'}:3306, as app with the Secret ${name}-app`,
 });

@@ -1,9 +1,12 @@
 import { natsChart, natsReloader } from '../../../catalog/nats/nats.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { inBlock, unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { claimOf, hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
+import { natsAuthorization, natsPasswords } from '../../users/nats-users.ts';
+import { userSecrets, usersRule } from '../../users/service-users.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
@@ -18,7 +21,7 @@ const images = [...releaseImages('nats', releases), natsReloader, 'natsio/promet
 
 export const nats = defineService({
   id: 'nats',
-  purpose: 'NATS with JetStream, without authentication',
+  purpose: 'NATS with JetStream',
   needs: ['storage'],
   values: {
     version: versionRule(releases, 'v2.11'),
@@ -27,6 +30,12 @@ export const nats = defineService({
     cpu: cpuRule('100m'),
     memory: amount('512Mi', '128Mi'),
     metrics: metricsRule,
+    users: usersRule,
+    external: {
+      ...externalRule,
+      requires: 'users',
+      allowed: (facts) => `${externalRule.allowed(facts)}; disabled if users is none`,
+    },
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -41,9 +50,13 @@ export const nats = defineService({
         // Replicated storage, because a stream has one replica by default.
         jetstream: { enabled: true, fileStore: { pvc: { size: firstSize, storageClassName: 'replicated' } } },
         // Server settings that the chart passes on unchanged. By default the limit would follow the claim template.
-        merge: { jetstream: { max_file_store: `{{ ${mebibytesOf('size')} }}M` } },
+        merge: { jetstream: { max_file_store: `{{ ${mebibytesOf('size')} }}M` }, ...natsAuthorization },
       },
-      container: { image: { tag: byRelease(releases, ({ tag }) => tag) }, merge: { resources: podResources(values) } },
+      container: {
+        image: { tag: byRelease(releases, ({ tag }) => tag) },
+        merge: { resources: podResources(values) },
+        ...natsPasswords(name),
+      },
       podTemplate: {
         topologySpreadConstraints: { 'kubernetes.io/hostname': { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' } },
       },
@@ -64,7 +77,13 @@ export const nats = defineService({
       metadata: { name: `${name}-js-${name}-{{ . }}`, namespace },
       spec: claimOf(values.size, 'replicated'),
     });
-    return [...chartObjects(release, natsChart, settings, facts), claims];
+    const pods = { 'app.kubernetes.io/name': 'nats', 'app.kubernetes.io/instance': release.releaseName };
+    return [
+      ...chartObjects(release, natsChart, settings, facts),
+      claims,
+      userSecrets(name, namespace),
+      ...ifExternal({ name, namespace, pods }, 4222),
+    ];
   },
   images,
   charts: [natsChart],

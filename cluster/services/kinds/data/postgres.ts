@@ -1,6 +1,12 @@
+import { backupJobs, backupRules } from '../../backups/backup-jobs.ts';
+import { postgresBackup } from '../../backups/database-backups.ts';
+import { resticImage } from '../../backups/restic-backup.ts';
 import { unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { postgresRoles, postgresSecrets } from '../../users/postgres-users.ts';
+import { usersRule } from '../../users/service-users.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
@@ -23,9 +29,14 @@ export const postgres = defineService({
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '256Mi'),
+    users: usersRule,
+    external: externalRule,
+    ...backupRules,
   },
   objects: ({ name, namespace, values, facts }) => {
     const instances = unquoted(values.replicas);
+    const image = releaseImage(repository, releases, facts.pins);
+    const primary = { 'cnpg.io/cluster': name, 'cnpg.io/instanceRole': 'primary' };
     return [
       {
         apiVersion: 'postgresql.cnpg.io/v1',
@@ -33,17 +44,21 @@ export const postgres = defineService({
         metadata: { name, namespace },
         spec: {
           instances,
-          imageName: releaseImage(repository, releases, facts.pins),
+          imageName: image,
           storage: { size: values.size, storageClass: values.volumes },
           resources: podResources(values),
           affinity: { podAntiAffinityType: 'required' },
           // With a single replica, a PodDisruptionBudget would block every drain.
           enablePDB: hasMultipleReplicas,
+          ...postgresRoles(name),
         },
       },
+      ...postgresSecrets(name, namespace),
+      ...ifExternal({ name, namespace, pods: primary }, 5432),
+      ...backupJobs(name, namespace, postgresBackup(name, image)),
     ];
   },
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
-  images: releaseImages(repository, releases),
+  images: [...releaseImages(repository, releases), resticImage],
   access: ({ name }) => `at ${name}-rw:5432, with the Secret ${name}-app`,
 });

@@ -1,6 +1,8 @@
 import { unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { rabbitmqUsers, rabbitmqUsersRule } from '../../users/rabbitmq-users.ts';
 import { amount } from '../../values/amount.ts';
 import { growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
@@ -22,6 +24,8 @@ export const rabbitmq = defineService({
     size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),
+    users: rabbitmqUsersRule,
+    external: externalRule,
   },
   objects: ({ name, namespace, values, facts }) => [
     {
@@ -37,6 +41,11 @@ export const rabbitmq = defineService({
         affinity: onePodPerNode({ 'app.kubernetes.io/name': name }),
       },
     },
+    ...rabbitmqUsers(name, namespace),
+    ...ifExternal(
+      { name, namespace, pods: { 'app.kubernetes.io/name': name, 'app.kubernetes.io/component': 'rabbitmq' } },
+      5672,
+    ),
   ],
   ready: [{ apiVersion: 'rabbitmq.com/v1beta1', kind: 'RabbitmqCluster', condition: 'AllReplicasReady' }],
   images: releaseImages(repository, releases),

@@ -1,5 +1,6 @@
 import { redisFailoverLabels } from '../../../catalog/redis-operator/redis-operator.ts';
 import { unquoted } from '../../chart/template-text.ts';
+import { externalRule, ifExternal } from '../../optional-access.ts';
 import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
@@ -29,6 +30,7 @@ export const redis = defineService({
     cpu: cpuRule('100m'),
     memory: amount('256Mi', '64Mi'),
     metrics: metricsRule,
+    external: externalRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -60,6 +62,10 @@ export const redis = defineService({
           auth: { secretPath: passwordOf(name) },
         },
       },
+      ...ifExternal(
+        { name, namespace, pods: { 'app.kubernetes.io/name': name, 'redisfailovers-role': 'master' } },
+        6379,
+      ),
     ];
   },
   // A RedisFailover has no status.
