@@ -3,6 +3,7 @@ import { createBackupKey } from '../../../agent/etcd/backup/create-backup-key.ts
 import { backUpEtcd, backupDirectoryIn, type EtcdBackup, rackBucket, uploadAndPrune } from '../../../agent/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import { readClusterId } from '../../../rack/access/cluster-id.ts';
+import { ensureOwnLogin } from '../../../rack/access/ensure-own-login.ts';
 import { requireRole, rolesFor } from '../../../rack/access/require-role.ts';
 import { accessFilesOf, clusterAccess, identityMissing, readIdentities } from '../../../rack/index.ts';
 import { printable } from '../../../ui/index.ts';
@@ -29,17 +30,19 @@ export const backUp = (rackPath: string, flags: BackupFlags, world: World): Prom
     const { spec } = place.rackFile;
     const secrets = secretsAt(place, world);
     await requireRole(secrets, { rack: spec.name, purpose: 'An etcd backup', roles: rolesFor.backup });
-    const created = await createBackupKey(secrets, place.identityPath, world.files);
-    if (created !== undefined) printNotice(world, created);
-    const identities = await identitiesOf(place, world);
-    const folder = backupFolderOf(place, flags.to, world);
-    await world.files.makeDirectory(folder, 0o700);
     const { talos: callMember } = clusterAccess({
       spec,
       secrets,
       accessFiles: accessFilesOf(spec, place.directory),
       files: world.files,
     });
+    const login = secrets.login();
+    if (login !== undefined) await ensureOwnLogin(spec, { login, choice: place.talosconfig }, callMember);
+    const created = await createBackupKey(secrets, place.identityPath, world.files);
+    if (created !== undefined) printNotice(world, created);
+    const identities = await identitiesOf(place, world);
+    const folder = backupFolderOf(place, flags.to, world);
+    await world.files.makeDirectory(folder, 0o700);
     const interrupt = new AbortController();
     const removeHandler = world.onInterrupt(() => interrupt.abort());
     try {

@@ -1,5 +1,6 @@
 import { defineFault } from '../../../core/fault.ts';
 import type { RotatableCa, TalosSecrets } from '../../../talos/index.ts';
+import { readCertificate } from '../../../talos/keys/secrets/check-secrets.ts';
 
 /**
  * A CA rotation in progress. It is stored encrypted next to the secrets for as long as a machine may trust both CAs.
@@ -33,4 +34,10 @@ export function trustingBoth(secrets: TalosSecrets, rotation: CaRotation | undef
   const { authority, from, to } = rotation;
   const { crt, key } = secrets[authority];
   return { ...secrets, [authority]: { key, crt: [...new Set([crt, from.crt, to.crt])].join('\n') } };
+}
+
+/** Whether `one` has a CA from a later rotation than `other`. */
+export function hasNewerCa(one: TalosSecrets, other: TalosSecrets): boolean {
+  const issuedAt = ({ crt }: TalosSecrets['osCa']) => readCertificate(crt)?.validFromDate.getTime() ?? 0;
+  return (Object.keys(caNames) as RotatableCa[]).some((name) => issuedAt(one[name]) > issuedAt(other[name]));
 }

@@ -9,9 +9,9 @@ import {
 } from '../../../talos/index.ts';
 import { isExplicit, type TalosconfigChoice, talosconfigReader } from '../../access/read-talosconfig.ts';
 import { ensureIdentity, readIdentities, readPrivate } from './age-identities.ts';
-import { type CaRotation, trustingBoth } from './ca-rotation.ts';
+import { type CaRotation, hasNewerCa, trustingBoth } from './ca-rotation.ts';
 import { certificateList, certificatesOf, type EncryptedSecrets } from './certificate-list.ts';
-import { identityMissing, secretsDiffer } from './secrets-faults.ts';
+import { identityMissing, secretsDiffer, sharedSecretsOutdated } from './secrets-faults.ts';
 import { recipientsFor, type SharedSecrets } from './shared-secrets.ts';
 
 /**
@@ -105,8 +105,13 @@ export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
     const own = sharedFiles && (await files.readText(path));
     if (sharedFiles !== undefined && own !== undefined && own !== encrypted) {
       const text = await decryptSecrets(own, identities.join('\n')).catch(() => undefined);
-      if (text !== undefined && parseSecretsFile(text).clusterId !== secrets.clusterId)
-        throw secretsDiffer({ shared: sharedFiles.secrets, own: path });
+      const [copy, paths] = [
+        text === undefined ? secrets : parseSecretsFile(text),
+        { shared: sharedFiles.secrets, own: path },
+      ];
+      if (copy.clusterId !== secrets.clusterId) throw secretsDiffer(paths);
+      // The next write would replace the copy, which may be the only one with the key of a rotated CA.
+      if (hasNewerCa(copy, secrets)) throw sharedSecretsOutdated(paths);
     }
     checkSecrets(secrets, clock);
     decrypted = secrets;

@@ -41,3 +41,12 @@ export const secretsDiffer = defineFault<{ shared: string; own: string }>('rack/
   state: () => 'Nothing was started, and neither file was changed.',
   remedy: () => 'Give this rack another name or its own state directory (--state), or correct secrets.file.',
 });
+
+export const sharedSecretsOutdated = defineFault<{ shared: string; own: string }>('rack/secrets-file-outdated', {
+  kind: 'operator',
+  exitCode: 4,
+  title: ({ shared, own }) => `${shared} has an older CA than ${own}`,
+  state: () => 'Nothing was started, and neither file was changed.',
+  remedy: ({ shared, own }) =>
+    `Check out the version of ${shared} from after the CA rotation. If it was never committed, copy ${own} over it and run rackwright secrets rekey. If the cluster uses the older CA again, move ${own} away.`,
+});

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { minutes } from '../../../core/values/millis.ts';
+import { createClusterCa } from '../../../talos/index.ts';
 import { ageRecipientOf, createAgeIdentity } from '../../../talos/keys/secrets/encrypt-secrets.ts';
 import { trueRandom } from '../../../talos/testing/true-random.ts';
 import { MemoryFiles } from '../../../test/fakes/memory-files.ts';
@@ -43,6 +45,26 @@ describe('secrets with recipients', () => {
     await open('alice', ['alice', 'bob']).saveRotation(rotation);
     expect(await open('bob', ['alice', 'bob']).rotation()).toEqual(rotation);
   });
+
+  it.each(['osCa', 'kubernetesCa'] as const)(
+    'are refused from a file that predates the rotation of %s',
+    async (name) => {
+      const { open, bundle, files, ...ports } = await team();
+      const both = ['alice', 'bob'];
+      await open('alice', both).encryptAndSave(bundle);
+      const committed = (await files.readText('/git/lab.age'))!;
+      await files.writeAtomically('/bob/secrets.age', committed, 0o600);
+      await ports.clock.sleep(minutes(1));
+      const rotated = { ...bundle, [name]: await createClusterCa(name, ports) };
+      await open('alice', both).encryptAndSave(rotated);
+      // A state directory that is behind the file is normal after a pull.
+      expect(await open('bob', both).read()).toEqual(rotated);
+      await files.writeAtomically('/git/lab.age', committed, 0o644);
+      await expect(open('alice', both).read()).rejects.toMatchObject({ code: 'rack/secrets-file-outdated' });
+      await files.writeAtomically('/git/lab.age', (await files.readText('/alice/secrets.age'))!, 0o644);
+      expect(await open('alice', both).read()).toEqual(rotated);
+    },
+  );
 
   it.each([
     ['rack/not-a-recipient', ['bob']],
