@@ -5,6 +5,7 @@ import { faultFrom } from '../../core/fault.ts';
 import { noKeys } from '../../rack/access/cluster-access.ts';
 import type { OpenRack } from '../../rack/run/open-rack.ts';
 import { talosUnreachable } from '../../talos/index.ts';
+import { talosForbidden, talosForeignCertificate, talosKeysExpired } from '../../talos/wire/talos-faults.ts';
 import { isKubernetesReachable } from './without-kubernetes.ts';
 
 const fails = (isTimeout: boolean) => () =>
@@ -21,6 +22,8 @@ const inTurn =
   (...responses: (() => Promise<unknown>)[]) =>
   (entry: unknown) =>
     responses[machines.indexOf(entry as never)]!();
+const call = { at: '', call: '', reason: '' };
+const foreign = () => Promise.reject(talosForeignCertificate(call));
 const leaderless = async () => ({});
 const unknown = 'agent/kubernetes-unknown';
 
@@ -45,6 +48,8 @@ it.each([
   ['the API hangs and etcd has no leader', { ...hanging, talos: leaderless }, false],
   ['the API hangs and etcd is not running', { ...hanging, talos: slowEtcd('Failed') }, false],
   ['only one member may still vote', { ...hanging, talos: inTurn(leaderless, talosRefused, timedOut) }, false],
+  ['two members were wiped', { ...hanging, talos: inTurn(leaderless, foreign, foreign) }, false],
+  ['one member is off and none is trusted', { ...hanging, talos: inTurn(talosRefused, foreign, foreign) }, unknown],
   ['two members may still vote', { ...hanging, talos: inTurn(leaderless, timedOut, timedOut) }, unknown],
   ['the API and a running etcd are both slow', { ...hanging, talos: slowEtcd('Running') }, unknown],
   ['nothing responds at all', { ...hanging, talos: timedOut }, unknown],
@@ -67,6 +72,13 @@ it.each([
   expect(await decide({ kube, kubeAt: kube, talos: async () => ({ leader: 1n }) })).toBe(unknown);
   expect(await decide({ kube, kubeAt: kube, talos: leaderless })).toBe(false);
 });
+
+it.each([talosForeignCertificate(call), talosKeysExpired(call), talosForbidden(call), noKeys({ path: '' })])(
+  'does not take $code from Talos for a lost quorum',
+  async (fault) => {
+    expect(await decide({ ...hanging, talos: () => Promise.reject(fault) })).toBe(unknown);
+  },
+);
 
 it('takes the word of the operator for an outage, unless the API responds', async () => {
   expect(await decide(hanging, { withoutKubernetes: true })).toBe(false);

@@ -15,7 +15,16 @@ const kubernetesUnknown = defineFault<{ names: string; why?: string | undefined 
 
 /** A fault is a failure that says nothing about the server, such as an expired kubeconfig. */
 type ApiState = 'ready' | 'not-ready' | 'refused' | 'no-route' | 'timeout' | Fault;
-type EtcdState = 'voting' | 'not-voting' | 'timeout';
+/** A fault is a failure that says nothing about etcd, such as rejected credentials. */
+type EtcdState = 'voting' | 'not-voting' | 'unreachable' | 'timeout' | Fault;
+
+/** Failures that Talos itself reports about etcd, after it has accepted the credentials. */
+const etcdFailures: ReadonlySet<string> = new Set([
+  'talos/failed',
+  'talos/not-ready',
+  'talos/not-found',
+  'talos/not-supported',
+]);
 
 /**
  * Whether an operation must go through the Kubernetes API. Machines can be removed without it, which matters most during
@@ -37,11 +46,10 @@ export async function isKubernetesReachable({ cluster, options }: OpenRack): Pro
   const states = [atEndpoint, ...servers];
   if (servers.includes('refused') && states.every((one) => one === 'refused' || one === 'no-route')) return false;
   const members = await Promise.all(controlPlanes.map((entry) => etcdStateOf(entry, cluster, signal)));
-  const mayVote = members.filter((state) => state !== 'not-voting').length;
-  if (!members.includes('voting') && mayVote <= controlPlanes.length / 2) return false;
+  if (lacksQuorum(members)) return false;
   if (servers.some((state, at) => state === 'timeout' && members[at] === 'voting')) return true;
   const unclear = controlPlanes.filter((_, at) => servers[at] !== 'refused').map(({ name }) => name);
-  const failure = states.find((one) => typeof one !== 'string')?.message;
+  const failure = [...states, ...members].find((one) => typeof one !== 'string')?.message;
   const why = failure ?? (servers.every((one) => one === 'no-route') ? 'there is no route to it' : undefined);
   throw kubernetesUnknown({ names: unclear.join(', ') || 'the cluster endpoint', why });
 }
@@ -58,6 +66,20 @@ function stateAfter(fault: Fault): ApiState {
   return /E(HOST|NET)UNREACH/.test(fault.message) ? 'no-route' : 'refused';
 }
 
+function lacksQuorum(members: readonly EtcdState[]): boolean {
+  // A machine with another CA was wiped or replaced, but only if another member shows that the credentials are right.
+  const isForeign = (state: EtcdState) =>
+    typeof state !== 'string' && state.code === 'talos/foreign-certificate' && members.includes('not-voting');
+  const mayVote = members.filter((state) => state !== 'not-voting' && state !== 'unreachable' && !isForeign(state));
+  return !members.includes('voting') && mayVote.length <= members.length / 2;
+}
+
+function etcdStateAfter(fault: Fault): EtcdState {
+  if (fault.isTimeout) return 'timeout';
+  if (fault.code === 'talos/unreachable') return 'unreachable';
+  return etcdFailures.has(fault.code) ? 'not-voting' : fault;
+}
+
 async function etcdStateOf(
   entry: MachineSpec,
   { talos }: OpenRack['cluster'],
@@ -65,10 +87,10 @@ async function etcdStateOf(
 ): Promise<EtcdState> {
   const status = await talos(entry, (client) => client.etcdStatus({ signal })).catch(faultFrom);
   if (!('isTimeout' in status)) return status.leader === undefined ? 'not-voting' : 'voting';
-  if (!status.isTimeout) return 'not-voting';
+  if (!status.isTimeout) return etcdStateAfter(status);
   // Talos reports a timeout both for a slow etcd and for one that is not running.
   const services = await talos(entry, (client) => client.services({ signal })).catch(faultFrom);
-  if ('isTimeout' in services) return services.isTimeout ? 'timeout' : 'not-voting';
+  if ('isTimeout' in services) return etcdStateAfter(services);
   return services.some(({ id, state }) => id === 'etcd' && state === 'Running') ? 'timeout' : 'not-voting';
 }
 
