@@ -17,6 +17,13 @@ describe('Kubernetes component images in a config', () => {
     },
   );
 
+  it('are set without changing a document of an unknown kind', () => {
+    const unknown = '---\napiVersion: v1alpha1\nkind: FutureConfig\nimage: kept\n';
+    const config = renderMachineConfig(exampleRequest('worker', exampleSpec())) + unknown;
+    const after = withComponentImages(config, { kubelet: 'lab/kubelet:v1.35.0' });
+    expect([componentImagesIn(after)['kubelet'], after.endsWith(unknown)]).toEqual(['lab/kubelet:v1.35.0', true]);
+  });
+
   it('have their version in the tag before a digest, and none without a tag', () => {
     expect(versionOfImage('lab:5000/kubelet:v1.34.1-slim@sha256:0123')).toBe('v1.34.1-slim');
     expect(versionOfImage('lab:5000/kubelet')).toBeUndefined();

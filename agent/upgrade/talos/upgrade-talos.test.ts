@@ -51,6 +51,49 @@ describe('a Talos upgrade', () => {
     expect([await lab.upgrade(worker), talos.version]).toEqual(['done', 'v1.13.9']);
   });
 
+  it('writes only after the drain, and not at all if the drain times out', async () => {
+    const { lab, talos } = await small();
+    const { client } = lab.rack.kubernetes;
+    const evict = client.evict.bind(client);
+    const order: string[] = [];
+    talos.boot.onWritten = () => void order.push('write');
+    client.evict = async () => undefined;
+    expect(await lab.upgrade(worker)).not.toBe('done');
+    expect([order, lab.shutdowns]).toEqual([[], []]);
+    client.evict = (...pod) => evict(...pod).finally(() => order.push('evict'));
+    expect([await lab.upgrade(worker), order, lab.shutdowns.length]).toEqual(['done', ['evict', 'write'], 1]);
+  });
+
+  it('keeps a config document of an unknown kind, also when it has to change the config', async () => {
+    const { lab, talos } = await small('v1.12.7');
+    const { gateway: _, ...network } = lab.rack.spec.network;
+    lab.rack.spec = { ...lab.rack.spec, network };
+    const unknown = 'apiVersion: v1alpha1\nkind: FutureConfig\nname: one\n';
+    Object.assign(talos, { hasGateway: false, config: `${talos.config}---\n${unknown}` });
+    expect(await lab.upgrade(worker)).toBe('done');
+    expect([talos.config.includes('TCPProbeConfig'), talos.config]).toEqual([true, expect.stringContaining(unknown)]);
+  });
+
+  it('compares the schematic that the machine runs, not only its version', async () => {
+    const { lab, talos } = await small();
+    await lab.upgrade(worker);
+    expect([await lab.wants('v1.13.9', 'b').upgrade(worker), talos.boot.schematic?.[0]]).toEqual(['done', 'b']);
+    talos.fallsBack = true;
+    expect(await lab.wants('v1.13.9', 'c').upgrade(worker)).toBe('agent/fell-back');
+  });
+
+  it('refuses an image that lacks an extension that the machine runs', async () => {
+    const { lab, talos } = await small();
+    const observe = talos.observe.bind(talos);
+    talos.observe = () => ({ ...observe(), image: { extensions: ['i915'] } });
+    lab.rack.spec = { ...lab.rack.spec, talos: { version: 'v1.13.9' } };
+    expect([await lab.upgrade(worker), talos.boot.written, lab.cordoned()]).toEqual([
+      'agent/release-not-ready',
+      [],
+      [],
+    ]);
+  });
+
   it('finishes on a machine that had a Talos diagnostic all along', async () => {
     const { lab, talos } = await small();
     talos.diagnostics = ['address-overlap'];

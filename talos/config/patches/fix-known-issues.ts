@@ -1,9 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MachineSpec, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import type { ConfigDocument } from '../../document/config-document.ts';
+import { documentShape } from '../../document/config-fields.ts';
 import { parseDocuments } from '../../document/parse-documents.ts';
 import { contractOf } from '../../document/talos-contract.ts';
 import { applyPatches } from '../../patch/apply-patches.ts';
+import { renderDocuments } from '../../patch/patch-documents.ts';
 import { connectivityProbe } from '../documents/connectivity-probe.ts';
 import { etcdSubnet } from '../documents/etcd-subnet.ts';
 import { renderConfigText } from '../render-config-text.ts';
@@ -67,8 +69,12 @@ export function fixKnownConfigIssues(
   });
   if (found.length === 0) return { config, mended: [], untilReboot: [] };
   const all = found.map(({ patch }) => patch);
+  const minor = contractOf(spec.talos.version);
+  // The machine has accepted its documents, so those of a kind that is newer than the field tables are passed through.
+  const unknown = documents.filter(({ kind }) => documentShape(minor, kind) === undefined);
+  const patched = applyPatches(renderDocuments(documents.filter((one) => !unknown.includes(one))), { all }, minor);
   return {
-    config: applyPatches(config, { all }, contractOf(spec.talos.version)),
+    config: unknown.length === 0 ? patched : `${patched}---\n${renderDocuments(unknown)}`,
     mended: found.map(({ says }) => says),
     untilReboot: found.flatMap(({ untilReboot }) => untilReboot),
   };
