@@ -83,7 +83,7 @@ export function adoptionWarnings(
       ? [
           general(
             'kubernetes-unreachable',
-            `workers may be missing (name them with --nodes), because Kubernetes could not be read: ${kubernetes.message}`,
+            `machines may be missing (name them with --nodes), because Kubernetes could not be read: ${kubernetes.message}`,
           ),
         ]
       : []),

@@ -1,7 +1,7 @@
 import { Fault } from '../../core/fault.ts';
 import type { Clock, Random } from '../../core/ports.ts';
 import type { OnProgress } from '../../core/progress.ts';
-import { type TalosLogin, TalosPool } from '../../talos/index.ts';
+import { connectTalos, type TalosLogin, TalosPool } from '../../talos/index.ts';
 import { hasRole, roleInsufficient, rolesFor } from '../access/require-role.ts';
 import { noEndpoints } from './adopt-faults.ts';
 import { type AdoptionWarning, adoptionWarnings } from './adoption-warnings.ts';
@@ -31,12 +31,10 @@ export async function inspectCluster(
   if (!hasRole(login, rolesFor.admin))
     throw roleInsufficient({ login, purpose: 'Adopting a cluster', roles: rolesFor.admin });
   if (endpoints.length === 0) throw noEndpoints(login);
-  // An endpoint is only dialled: as a proxied node, a load balancer or a dead address would mean nothing.
-  const pool = new TalosPool(undefined, (address) =>
-    endpoints.some((one) => one.address === address) ? [] : endpoints,
-  );
+  const pool = new TalosPool(undefined, () => endpoints);
   const talos: WithTalos = (target, use) => {
-    const client = pool.connect({ ...target, keys });
+    // An endpoint may be a load balancer, so it is only dialled. A member with the same address can still be proxied.
+    const client = (endpoints.includes(target) ? connectTalos : pool.connect)({ ...target, keys });
     return use(client).finally(() => client.close());
   };
   try {

@@ -18,7 +18,7 @@ import { noSecrets } from '../../../rack/memory/secrets/secrets-faults.ts';
 import { mergeSharedEntries } from '../../../rack/shared/shared-journal.ts';
 import { sharedKube } from '../../../rack/shared/shared-kube.ts';
 import { stateStore } from '../../../rack/shared/state-store.ts';
-import type { TalosClient, TalosSecrets } from '../../../talos/index.ts';
+import type { TalosClient, TalosLogin, TalosSecrets } from '../../../talos/index.ts';
 import { compareMachine, type RunningMachine } from './compare-machine.ts';
 import { type MachineDifferences, requiredAction } from './difference.ts';
 import { readManifestDrift } from './manifest-drift.ts';
@@ -29,6 +29,14 @@ import { secretsForRendering } from './secrets-for-rendering.ts';
 const readTimeout: Millis = seconds(10);
 /** Comparing the manifests takes two requests per object. */
 const manifestsTimeout: Millis = seconds(60);
+
+interface DriftRequest {
+  readonly spec: RackSpec;
+  readonly secrets: ClusterSecrets;
+  readonly stateDirectory: string;
+  /** A talosconfig whose endpoints may proxy the calls. Its keys are not used. */
+  readonly via?: TalosLogin;
+}
 
 interface Ports {
   readonly files: Files;
@@ -41,7 +49,7 @@ interface Ports {
  * it can run alongside an operation. Faults: `installer/no-secrets`, and those of opening the secrets and the journal.
  */
 export async function checkDrift(
-  { spec, secrets, stateDirectory }: { spec: RackSpec; secrets: ClusterSecrets; stateDirectory: string },
+  { spec, secrets, stateDirectory, via }: DriftRequest,
   ports: Ports,
   onProgress?: OnProgress,
 ): Promise<readonly MachineDifferences[]> {
@@ -51,7 +59,7 @@ export async function checkDrift(
   await mergeSharedEntries(journal, stateStore(sharedKube({ spec, secrets }, ports)));
   const { facts } = await openInventory(inventoryPath(stateDirectory), ports.files);
   const rack = facts.reduce(observe, emptyRack);
-  const pool = rackPool(spec, secrets);
+  const pool = rackPool(spec, { login: () => via ?? secrets.login() });
   const withClient: WithClient = (address, use) => {
     const client = pool.connect({ address, keys });
     return use(client).finally(() => client.close());

@@ -46,7 +46,7 @@ export const adopt = (path: string, flags: AdoptFlags, world: World): Promise<Ex
       addOns,
       nodeManagers,
       warnings,
-      drift: await readDrift(path, flags, cluster, world),
+      drift: await readDrift(path, flags, { adoption, login }, world),
     };
     if (flags.output === 'text') printLines(world, renderReport(report, nextCommand(path, flags)));
     else world.out.write(await renderDocument(report, flags.output));
@@ -73,14 +73,14 @@ interface Drift {
 async function readDrift(
   path: string,
   { state }: AdoptFlags,
-  { adoption }: InspectedCluster,
+  { adoption, login }: Pick<InspectedCluster, 'adoption'> & { readonly login: TalosLogin },
   world: World,
 ): Promise<Drift[]> {
   const place = await loadRack(path, state === undefined ? {} : { state }, world);
   const { spec } = place.rackFile;
   const read = { ...spec, machines: spec.machines.filter(({ name }) => adoption.configs.has(name)) };
   const machines = await showProgress(world, 'Comparing machines', (onProgress) =>
-    checkDrift({ ...place, spec: read, secrets: secretsAt(place, world) }, world, onProgress),
+    checkDrift({ ...place, spec: read, secrets: secretsAt(place, world), via: login }, world, onProgress),
   );
   return machines.flatMap(({ name: machine, differences, problem }) =>
     problem === undefined
