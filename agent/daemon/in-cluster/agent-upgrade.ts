@@ -67,6 +67,7 @@ const transientCodes: ReadonlySet<string> = new Set(['kube/unreachable', 'kube/u
 export async function agentUpgrade(
   { rack, retry, signal, run }: UpgradeRequest,
   ports: RackPorts,
+  upgrade: typeof runUpgrade = runUpgrade,
 ): Promise<UpgradeResult> {
   const interrupt = new AbortController();
   let yielded: Yield | undefined;
@@ -85,7 +86,7 @@ export async function agentUpgrade(
   const { soakMinutes = 0, outage } = rack.rackFile.spec.clusterAgent ?? {};
   // The command line that finishes this run from any computer.
   const command = 'rackwright upgrade';
-  const exitCode = await runUpgrade(
+  const exitCode = await upgrade(
     {
       ...rack,
       command,

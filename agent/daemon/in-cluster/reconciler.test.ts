@@ -136,6 +136,18 @@ describe('a plan', () => {
     expect(await cluster.settle()).toBe('UpToDate');
   });
 
+  it('waits for the next window if this one closes during the run, and keeps its approval', async () => {
+    const cluster = new Cluster({ window: '00:00-01:00' });
+    await cluster.settle();
+    cluster.requests.approve = cluster.status?.planHash;
+    const finish = cluster.onRun;
+    cluster.onRun = () => cluster.clock.sleep(minutes(70)).then(() => ({ kind: 'yielded', reason: 'window' }));
+    expect([await cluster.settle(), cluster.runs.length]).toEqual(['Waiting', 1]);
+    Object.assign(cluster, { behind: ['b'], onRun: finish });
+    await cluster.clock.sleep(minutes(23 * 60));
+    expect([await cluster.settle(), cluster.runs.length]).toEqual(['UpToDate', 2]);
+  });
+
   it('is finished by the next leader without a new approval, even after the window has closed', async () => {
     const cluster = new Cluster({ window: '00:00-01:00' });
     await cluster.settle();

@@ -26,6 +26,7 @@ export class InMemoryTalos {
   hasGateway = true;
   /** Runs when the machine goes down. */
   onShutdown: () => void = () => undefined;
+  #persisted: string | undefined;
   #images: NodeImages;
   #version: string;
   readonly #machine: InMemoryMachine;
@@ -80,9 +81,14 @@ export class InMemoryTalos {
       services: async () => ['machined', 'apid', 'trustd', 'etcd', 'kubelet'].map(running),
       cosiList: async (kind: Parameters<TalosClient['cosiList']>[0]) =>
         this.#resources(kind.type) ?? base.cosiList(kind),
-      cosiGet: async ({ id }: { id: string }) => (id === 'v1alpha1' ? { spec: this.config } : undefined),
-      applyConfiguration: async ({ config }: { config: string }) => {
+      cosiGet: async ({ id }: { id: string }) => {
+        const spec = id === 'v1alpha1' ? this.config : this.#persisted;
+        return spec === undefined ? undefined : { spec };
+      },
+      applyConfiguration: async ({ config, mode, dryRun }: Parameters<TalosClient['applyConfiguration']>[0]) => {
+        if (dryRun === true) return;
         this.config = config;
+        if (mode !== 'TRY') this.#persisted = config;
       },
       metaDelete: async () => {
         this.fallback = undefined;
@@ -97,6 +103,7 @@ export class InMemoryTalos {
         write(image);
         this.#reboot();
       },
+      close: () => undefined,
       reboot: async () => this.#reboot(),
       rollback: async () => {
         if (!this.boot.rollBack()) throw talosRefused(failure('Rollback', 'previous UKI not found'));
@@ -111,6 +118,9 @@ export class InMemoryTalos {
     const byType: Record<string, readonly object[]> = {
       [kinds.bootedEntries.type]: this.isGrub ? [] : [{ id: '', spec: { bootedEntry: this.boot.running } }],
       [kinds.metaKeys.type]: this.fallback === undefined ? [] : [{ id: '0x06', spec: { value: this.fallback } }],
+      [kinds.manifests.type]: [],
+      [kinds.machineStatuses.type]: [],
+      [kinds.versions.type]: [],
       [kinds.staticPods.type]: [{ id: 'kube-apiserver', spec: { metadata: apiServer } }],
       [kinds.staticPodStatuses.type]: [{ id: 'kube-system/kube-apiserver-node', spec: ready }],
       [kinds.diagnostics.type]: this.diagnostics.map((id) => ({ id, spec: { message: id, details: [] } })),

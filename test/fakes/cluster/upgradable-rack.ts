@@ -108,11 +108,11 @@ export class UpgradableRack {
   /** Resolves to the outcome's kind or the fault codes. */
   upgrade(flags: Partial<UpgradeOptions> = {}): Promise<string> {
     const defaults = { ...defaultPolicy(), only: [], isStaged: false, through: undefined };
-    return this.#run(upgradeTalos, { ...defaults, ...flags });
+    return this.run(upgradeTalos, { ...defaults, ...flags });
   }
 
   rollback(machine: string, flags: Partial<RollbackOptions> = {}): Promise<string> {
-    return this.#run(rollback, { machine, usesBootMenu: false, ...flags });
+    return this.run(rollback, { machine, usesBootMenu: false, ...flags });
   }
 
   /** Makes the journal as silent about a step as that of another computer. */
@@ -141,7 +141,8 @@ export class UpgradableRack {
     return left <= 0;
   }
 
-  async #run<Options>(
+  /** Runs any job that changes this rack. */
+  async run<Options>(
     jobOf: (options: Options) => RackJob,
     flags: Partial<Options> & { retry?: readonly string[] },
   ): Promise<string> {
