@@ -94,6 +94,13 @@ describe('a Talos upgrade', () => {
     ]);
   });
 
+  it('refuses an unsigned image for a machine with Secure Boot', async () => {
+    const { lab, talos } = await small();
+    const observe = talos.observe.bind(talos);
+    talos.observe = () => ({ ...observe(), hardware: { secureBoot: true } });
+    expect([await lab.upgrade(worker), talos.boot.written]).toEqual(['agent/release-not-ready', []]);
+  });
+
   it('finishes on a machine that had a Talos diagnostic all along', async () => {
     const { lab, talos } = await small();
     talos.diagnostics = ['address-overlap'];

@@ -1,3 +1,4 @@
+import type { TalosSettings } from '../../../../core/rack-spec/keys/talos-settings.ts';
 import { talosOf } from '../../../../core/rack-spec/talos-of.ts';
 import type { OpenRack } from '../../../../rack/run/open-rack.ts';
 import { installerExtensions, kernelModulesIn } from '../../../../talos/index.ts';
@@ -48,11 +49,17 @@ export async function ensureReleaseReady(
       missing.push(
         `${entry.name} would lose ${dropped.join(', ')}: add to talos.schematic, or list under talos.dropExtensions`,
       );
+    if (observation.hardware?.secureBoot === true && isUnsigned(talosOf(rack.options.rackFile.spec, entry).talos))
+      missing.push(`${entry.name} has Secure Boot on and would not boot an unsigned image: set talos.secureBoot`);
     notices.add(noticeFor(facts) ?? '');
   }
   for (const reason of notices) if (reason !== '') emit({ type: 'plan.doubted', reason });
   if (missing.length > 0) throw releaseNotReady({ missing, to });
 }
+
+/** An Image Factory's signed installers end in `installer-secureboot/ID`. Other names do not tell. */
+const isUnsigned = ({ secureBoot, installer }: TalosSettings): boolean =>
+  secureBoot !== true && (installer === undefined || /installer\/[0-9a-f]{64}$/.test(installer));
 
 const missingOf = (facts: ReleaseFacts) => releaseRequirements.flatMap((need) => need.missing(facts) ?? []);
 
