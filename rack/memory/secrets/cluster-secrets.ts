@@ -105,6 +105,8 @@ export function clusterSecrets(options: ClusterSecretsOptions): ClusterSecrets {
     const own = sharedFiles && (await files.readText(path));
     if (sharedFiles !== undefined && own !== undefined && own !== encrypted) {
       const text = await decryptSecrets(own, identities.join('\n')).catch(() => undefined);
+      // The next write would replace it, and nobody can tell which cluster's keys it holds.
+      if (text === undefined) await files.writeAtomically(`${path}.unreadable`, own, 0o600);
       const [copy, paths] = [
         text === undefined ? secrets : parseSecretsFile(text),
         { shared: sharedFiles.secrets, own: path },

@@ -38,6 +38,16 @@ describe('secrets with recipients', () => {
     await expect(open('alice', ['bob']).read()).rejects.toMatchObject({ code: 'talos/secrets-locked' });
   });
 
+  it('keep a copy in the state directory that this computer cannot decrypt', async () => {
+    const { open, bundle, files } = await team();
+    const forAlice = (await files.readText('/alice/secrets.age'))!;
+    await files.writeAtomically('/bob/secrets.age', forAlice, 0o600);
+    await open('alice', ['alice', 'bob']).encryptAndSave(bundle);
+    const bob = open('bob', ['alice', 'bob']);
+    await bob.encryptAndSave((await bob.read())!);
+    expect(await files.readText('/bob/secrets.age.unreadable')).toBe(forAlice);
+  });
+
   it('share an unfinished CA rotation', async () => {
     const { open, bundle } = await team();
     const rotation = { authority: 'osCa', from: bundle.osCa, to: bundle.etcdCa } as const;
