@@ -78,6 +78,7 @@ const commands: Readonly<Record<string, readonly number[]>> = {
   'check upgrade': [0, 3, 3],
   'backup etcd': [0, 0, 0],
   'lock cp-1 --reason busy': [0, 0, 0],
+  'unlock cp-1': [0, 0, 0],
   kubeconfig: [0, 0, 0],
   'upgrade --dry-run --machine cp-1': [0, 0, 0],
   'rollback cp-1 --dry-run': [3, 3, 3],
