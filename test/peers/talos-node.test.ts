@@ -61,6 +61,7 @@ describe("our Talos client against Go's TLS and gRPC, Talos' stubs and COSI's St
       memory: { totalMiB: 65_536, modules: [{ slot: 'DIMM A1', sizeMiB: 65_536, speedMTs: 4800 }] },
       firmwareMode: 'uefi',
       secureBoot: true,
+      hasTpm: false,
     });
     expect(observation.image).toEqual({ schematic: '0a1b', extensions: ['drbd'] });
     expect(observation.unknown?.map(({ fact }) => fact)).toEqual(['neighbours']);

@@ -1,6 +1,6 @@
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: {name: kafkatopics.kafka.strimzi.io}
+metadata: { name: kafkatopics.kafka.strimzi.io }
 spec:
   group: kafka.strimzi.io
   names:
@@ -12,48 +12,48 @@ spec:
     categories: [strimzi]
   scope: Namespaced
   versions:
-  - name: v1
-    served: true
-    storage: true
-    schema:
-      openAPIV3Schema:
-        type: object
-        properties:
-          apiVersion: {type: string}
-          kind: {type: string}
-          metadata: {type: object}
-          spec:
-            type: object
-            properties:
-              topicName: {type: string}
-              partitions: {type: integer, minimum: 1}
-              replicas: {type: integer, minimum: 1, maximum: 32767}
-              config: {x-kubernetes-preserve-unknown-fields: true, type: object}
-          status:
-            type: object
-            properties:
-              conditions:
-                type: array
-                items:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            apiVersion: { type: string }
+            kind: { type: string }
+            metadata: { type: object }
+            spec:
+              type: object
+              properties:
+                topicName: { type: string }
+                partitions: { type: integer, minimum: 1 }
+                replicas: { type: integer, minimum: 1, maximum: 32767 }
+                config: { x-kubernetes-preserve-unknown-fields: true, type: object }
+            status:
+              type: object
+              properties:
+                conditions:
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type: { type: string }
+                      status: { type: string }
+                      lastTransitionTime: { type: string }
+                      reason: { type: string }
+                      message: { type: string }
+                observedGeneration: { type: integer }
+                topicName: { type: string }
+                topicId: { type: string }
+                replicasChange:
                   type: object
                   properties:
-                    type: {type: string}
-                    status: {type: string}
-                    lastTransitionTime: {type: string}
-                    reason: {type: string}
-                    message: {type: string}
-              observedGeneration: {type: integer}
-              topicName: {type: string}
-              topicId: {type: string}
-              replicasChange:
-                type: object
-                properties:
-                  targetReplicas: {type: integer}
-                  state:
-                    type: string
-                    enum: [pending, ongoing]
-                  message: {type: string}
-                  sessionId: {type: string}
-        required: [spec]
-    subresources:
-      status: {}
+                    targetReplicas: { type: integer }
+                    state:
+                      type: string
+                      enum: [pending, ongoing]
+                    message: { type: string }
+                    sessionId: { type: string }
+          required: [spec]
+      subresources:
+        status: {}

@@ -46,7 +46,13 @@ export async function startControlPlane(
   running.defer(() => rmSync(folder, { recursive: true, force: true }));
   const ownEtcd = `http://127.0.0.1:${etcdPort}`;
   if (etcd === undefined) running.defer(startProcess(programs.etcd, loneEtcdFlags(ownEtcd), folder));
-  running.defer(startProcess(programs.apiserver, [`--etcd-servers=${etcd?.join() ?? ownEtcd}`, ...args], folder));
+  running.defer(
+    startProcess(
+      programs.apiserver,
+      [`--etcd-servers=${etcd?.join() ?? ownEtcd}`, '--allow-privileged=true', ...args],
+      folder,
+    ),
+  );
   return { port, stop: () => running.disposeAsync() };
 }
 

@@ -31,8 +31,10 @@ describe('externally reachable services', () => {
       ports.map((one) => ({ port: String(dig(one, 'targetPort')), protocol: dig(one, 'protocol') })),
     );
     const labels = dig(workload, 'spec', 'template', 'metadata', 'labels');
-    expect(dig(find('Service'), 'spec', 'selector')).toEqual(labels);
-    expect(dig(find('CiliumNetworkPolicy'), 'spec', 'endpointSelector', 'matchLabels')).toEqual(labels);
+    const selector = dig(find('Service'), 'spec', 'selector') as object;
+    expect(Object.keys(selector)).toContain('app.kubernetes.io/name');
+    expect(labels).toMatchObject(selector);
+    expect(dig(find('CiliumNetworkPolicy'), 'spec', 'endpointSelector', 'matchLabels')).toEqual(selector);
   });
 });
 

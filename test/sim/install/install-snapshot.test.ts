@@ -22,6 +22,8 @@ async function observe(testRack: TestRack, number: number): Promise<unknown> {
   const { machines, clusters } = testRack.rack.snapshot();
   const objects = clusters
     .flatMap(({ kubernetes }) => kubernetes?.objects ?? [])
+    // A relocated snapshot has no shared copy of the journal, whose compressed records hold the old addresses.
+    .filter(({ object }) => object.metadata.labels?.['rackwright.dev/state'] === undefined)
     .map(({ object: { metadata, ...object } }) => ({
       ...object,
       metadata: { ...metadata, resourceVersion: '', ...(object.kind === 'Lease' && { generation: 0 }) },

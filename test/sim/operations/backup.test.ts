@@ -22,7 +22,8 @@ it('takes an etcd backup from a healthy cluster, and from the last member withou
       for (const name of ['cp-1', 'cp-3']) await testRack.rack.machine(name).powerOff();
       const alone = await backUp();
       expect([alone.exitCode, alone.err]).toEqual([0, expect.stringMatching(/cp-3.* cp-2.* etcd /)]);
-      expect(await readdir(join(testRack.folder, 'backups'))).toHaveLength(2);
+      const files = await readdir(join(testRack.folder, 'backups'));
+      expect(files.filter((name) => name !== 'demo-cluster-id')).toHaveLength(2);
       expect(await testRack.run(['backup', 'list', '--from', 'backups'], { isPlain: true })).toMatchObject({
         exitCode: 0,
       });

@@ -35,7 +35,7 @@ export const kafka = defineService({
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
-    const copied = unquoted('{{ min 3 .Values.replicas }}');
+    const copied = unquoted('{{ min 3 $.Values.replicas }}');
     const inStep = unquoted('{{ min 2 .Values.replicas }}');
     const cluster = { 'strimzi.io/cluster': name };
     return [
