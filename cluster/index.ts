@@ -7,6 +7,7 @@ export { controlPlanePatches, nodeRequirements } from './catalog/node-requiremen
 export { type PlatformProblem, selectComponents } from './catalog/select-components.ts';
 export { findStaleClasses, type StaleClass } from './catalog/storage/stale-classes.ts';
 export { storageProblems } from './catalog/storage/storage-problems.ts';
+export { settingWarnings } from './catalog/setting-warnings.ts';
 export { supportWarnings } from './catalog/support-warnings.ts';
 export { chartMediaType } from './charts/chart-sources.ts';
 export { type Pins, pinsOf, withPinnedImages } from './charts/pins.ts';

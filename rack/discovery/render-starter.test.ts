@@ -68,6 +68,11 @@ describe('renderStarter', () => {
     ]);
   });
 
+  it('turns on TLS for LINSTOR and the metrics of etcd', () => {
+    const { spec } = parseRackFile('rack.yaml', filled(starter(machine(1, disk('a')))));
+    expect(spec.platform).toMatchObject({ linstorTls: true, monitoring: { etcd: true } });
+  });
+
   it.each([
     [5, true],
     [6, false],

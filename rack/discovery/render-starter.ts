@@ -137,6 +137,10 @@ export function renderStarter({
     '  profile: minimal',
     '  # Addresses for LoadBalancer Services: in the machine subnet and outside any DHCP pool.',
     '  # serviceAddresses: [10.0.0.200-10.0.0.220]',
+    '  # Without this, any host that reaches a machine can control its LINSTOR satellite.',
+    '  linstorTls: true',
+    '  # The profiles distro and full include monitoring. This lets it scrape etcd, on a loopback port.',
+    '  monitoring: { etcd: true }',
     '',
   ].join('\n');
 }

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { supportWarnings } from '../../../cluster/index.ts';
+import { settingWarnings, supportWarnings } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
 import type { RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { plural } from '../../../core/values/plural.ts';
@@ -36,7 +36,7 @@ export const validate = (path: string, { output }: ValidateFlags, world: World):
       workers: count('worker'),
       classes: Object.keys(spec.classes ?? {}),
       missingFiles: missing,
-      warnings: [...(rackFile.warnings ?? []), ...supportWarnings(spec, world.clock.now())],
+      warnings: [...(rackFile.warnings ?? []), ...supportWarnings(spec, world.clock.now()), ...settingWarnings(spec)],
     };
     if (output === 'json' || output === 'yaml') world.out.write(await renderDocument(found, output));
     else {

@@ -3,6 +3,7 @@ import {
   type LayerState,
   readPlatform,
   readServiceWarnings,
+  settingWarnings,
   supportWarnings,
 } from '../../../cluster/index.ts';
 import type { ExitCode } from '../../../core/fault.ts';
@@ -38,7 +39,7 @@ async function readWarnings(path: string, flags: TalosconfigFlags, world: World)
   const now = world.clock.now();
   // The listing reports an unreachable cluster, and a watch outlasts it.
   const ofServices = await kube((client) => readServiceWarnings(client, now)).catch(() => []);
-  return [...supportWarnings(spec, now), ...ofServices];
+  return [...supportWarnings(spec, now), ...settingWarnings(spec), ...ofServices];
 }
 
 export const isReady = ({ state }: LayerState): boolean => state === 'ready';

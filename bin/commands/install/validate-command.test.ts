@@ -25,7 +25,7 @@ describe('rackwright validate', () => {
     const { exitCode, out } = await run(text, '-o', 'json');
     expect([exitCode, (JSON.parse(out) as { warnings: string[] }).warnings]).toEqual([
       0,
-      expect.arrayContaining([expect.stringContaining('cert-manager')]),
+      expect.arrayContaining([expect.stringContaining('cert-manager'), expect.stringContaining('linstorTls')]),
     ]);
   });
 

@@ -15,7 +15,9 @@ const crdGroups: Readonly<Record<string, string>> = {
 
 /** The condition that an operator sets on each kind once it is reconciled. */
 const readyConditions: readonly (readonly [apiVersion: string, kind: string, condition: string])[] = [
+  ['cert-manager.io/v1', 'Certificate', 'Ready'],
   ['cert-manager.io/v1', 'ClusterIssuer', 'Ready'],
+  ['cert-manager.io/v1', 'Issuer', 'Ready'],
   ['piraeus.io/v1', 'LinstorCluster', 'Available'],
 ];
 

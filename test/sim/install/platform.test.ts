@@ -71,7 +71,11 @@ describe('rackwright up with a platform and without a repository', () => {
       number: 226,
       speed: 20,
       change: (scenario) => resizeScenario(scenario, size),
-      changeFile: (text) => withPlatform(resizeRackFile(text, size)).replaceAll('127.77.', '127.226.'),
+      // With linstorTls, as in a generated rack file.
+      changeFile: (text) =>
+        withPlatform(resizeRackFile(text, size))
+          .replace('profile: minimal', 'profile: minimal\n  linstorTls: true')
+          .replaceAll('127.77.', '127.226.'),
     });
     try {
       const values = join(testRack.folder, 'values.yaml');
