@@ -19,7 +19,7 @@ it("renders and lists the chart version from the rack file, without the catalog'
 });
 
 it.each([
-  ['kubevirt', 'v1.9.0', '/download/v1.9.0/kubevirt-operator.yaml', 'quay.io/kubevirt/virt-launcher:v1.9.0'],
+  ['kubevirt', 'v1.8.4', '/download/v1.8.4/kubevirt-operator.yaml', 'quay.io/kubevirt/virt-launcher:v1.8.4'],
   ['rabbitmq-operator', '2.21.1', '/v2.21.1/cluster-operator.yml', 'ghcr.io/rabbitmq/cluster-operator:2.21.1'],
   ['multus', 'v4.2.4', 'newTag: v4.2.4-thick', 'ghcr.io/k8snetworkplumbingwg/multus-cni:v4.2.4-thick'],
   ['kamaji', '26.8.2-edge', 'ref:\n    tag: 26.8.2-edge', 'clastix/kamaji:26.8.2-edge'],

@@ -53,6 +53,8 @@ export interface Component {
   readonly controlPlaneConfig?: (settings: PlatformSettings) => Readonly<Record<string, unknown>> | undefined;
   /** Every known image that it runs, including those of its `config`. */
   readonly images: readonly string[];
+  /** Files that its pods download: their upstream URLs, and their names under `platform.source.manifests`. */
+  readonly files?: (facts: PlatformFacts) => readonly { readonly url: string; readonly name: string }[];
   /** Releases that its operator downloads itself, as `NAME:VERSION` in a mirror, with the URLs of their files by name. */
   readonly providers?: (
     facts: PlatformFacts,

@@ -35,6 +35,15 @@ describe('chart workarounds', () => {
     ['cilium', 'restarts Envoy when a setting changes', 'envoy.rollOutPods', true],
     ['cilium', 'lets VMs reach Services after KubeVirt was removed', 'socketLB.hostNamespaceOnly', true],
     ['cilium', 'keeps the CNI config of a removed Multus', 'cni.exclusive', false],
+    ['oncall', 'keeps its migration Job while Helm waits', 'migrate.ttlSecondsAfterFinished', 3600],
+    ['oncall', 'runs its last release', 'image.tag', 'v1.16.11'],
+    ['snapshot-controller', 'runs a supported release', 'controller.image.tag', 'v8.6.0'],
+    ['snapshot-controller', 'omits the webhook that upstream removed', 'webhook.enabled', false],
+    ['local-lvm', 'leaves the snapshot CRDs to their owner', 'crds.csi.volumeSnapshots.enabled', false],
+    ['local-lvm', 'does not report the space outside its thin pool', 'storageCapacity', false],
+    ['local-zfs', 'leaves the snapshot CRDs to their owner', 'crds.csi.volumeSnapshots.enabled', false],
+    ['local-zfs', 'mounts a host path that is writable on Talos', 'zfsNode.encrKeysDir', '/var/openebs/keys'],
+    ['local-zfs', 'finds the tools of the Talos extension', 'zfs.bin', '/usr/local/sbin/zfs'],
     ['haproxy', 'runs the LTS release', 'image.tag', '3.4.3'],
     ['redis-operator', 'runs the image of its release', 'image.tag', 'v3.3.5'],
     ['seaweedfs', 'has a COSI driver that restarts after a crash', 'cosi.image', expect.stringMatching(/:v0\.3\.1$/)],
@@ -47,7 +56,11 @@ describe('chart workarounds', () => {
     ['cilium', ['resources', 'initResources', 'operator.resources', 'envoy.resources']],
     ['metallb', ['controller.resources', 'speaker.resources']],
     ['cert-manager', ['resources', 'webhook.resources', 'cainjector.resources']],
-    ['loki', ['singleBinary.resources', 'sidecar.resources']],
+    ['loki', ['singleBinary.resources', 'sidecar.resources', 'lokiCanary.resources']],
+    ['loki', ['gateway.resources', 'gateway.metrics.resources', 'memcachedExporter.resources']],
+    ['linstor', ['operator.resources']],
+    ['snapshot-controller', ['controller.resources']],
+    ['seaweedfs', ['cosi.resources', 'cosi.sidecar.resources']],
     ['seaweedfs', ['master.resources', 'volume.resources', 'filer.resources', 's3.resources']],
   ])('%s has memory limits, so Talos does not kill it first', (id, paths) => {
     for (const path of paths) expect(made(id, 'HelmRelease')).toHaveProperty(`spec.values.${path}.limits.memory`);
@@ -72,6 +85,13 @@ describe('chart workarounds', () => {
       metadata: { annotations: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' } },
       spec: { version: 'v0.18.0' },
     });
+  });
+
+  it('KubeVirt does not deploy the template controllers, whose images are not listed', () => {
+    expect(made('kubevirt', 'KubeVirt')).toHaveProperty(
+      'spec.configuration.developerConfiguration.disabledFeatureGates',
+      expect.arrayContaining(['Template']),
+    );
   });
 
   it('kube-state-metrics series keep the namespace and pod that they describe', () => {

@@ -6,7 +6,7 @@
  * read from the registries. `platform pin` compares against them, and they are never deployed by themselves.
  */
 export const releasedImages: Readonly<Record<string, string>> = {
-  'chrislusf/seaweedfs:4.31': 'e14ad400e28c811fe8426dc08abf248ec722b9f017713290a9b84a54557f45c2',
+  'chrislusf/seaweedfs:4.44': 'e67e8c385484120b78bff47ba5f4debbca47fbd27ed1a39f016f47e8baea615b',
   'docker.io/grafana/loki:3.7.6': 'efd47c67f9bac88ca29bcf8cb997d9ab29d1848bd0aff579282295542a745952',
   'ghcr.io/ferretdb/ferretdb:2.7.0': '5706414241eb84f0515512c37b46db0f1b1eac9e5ceb7e4c2523211c184b1985',
   'ghcr.io/ferretdb/postgres-documentdb:17-0.107.0-ferretdb-2.7.0':
@@ -20,18 +20,6 @@ export const releasedImages: Readonly<Record<string, string>> = {
   'quay.io/kubevirt/cdi-operator:v1.64.0': '3a119a73bc1c9313a71289ff990eb87408cdd8a436925ef4656ecb5574127169',
   'quay.io/kubevirt/cdi-uploadproxy:v1.64.0': 'dea42c721f1a79ea1e0aef0450595723e7c3bbe61067cbfb0963bc4f45e16172',
   'quay.io/kubevirt/cdi-uploadserver:v1.64.0': '79420a4e2769ef3cba123ae989c23faba7ebfe61a3b16c5509c5348cde8410fd',
-  'quay.io/kubevirt/libguestfs-tools:v1.8.4': 'c5347bf0d9a88e9ef48d52a7f9fb7a09bab523226ef451a963016ec15ce82879',
-  'quay.io/kubevirt/pr-helper:v1.8.4': 'eca8d1f2c46ce09c18d4e59a44276ef4f02bea82665a6525aed8b5f76986131a',
-  'quay.io/kubevirt/sidecar-shim:v1.8.4': '95255857aa7ea1924f6742534707930f452e46242c8ab7d5570d297ed89a34b0',
-  'quay.io/kubevirt/virt-api:v1.8.4': '8df9c3b10cafbca3bbd8d42f005f12abed14ec70c9f1feea209d5785618db028',
-  'quay.io/kubevirt/virt-controller:v1.8.4': '4135c3f1284aadb60b914b50cbf3be6be3d2d14a050ada2397cc89b47c525e4e',
-  'quay.io/kubevirt/virt-exportproxy:v1.8.4': 'ef68bb9b9f997d4aca56a8053cc368a5eeb2d9623de5fed3356e7ce4f38290e2',
-  'quay.io/kubevirt/virt-exportserver:v1.8.4': '1489c5ee739a24a24fdaa0a96b4ea1336ebbcbcadd5f04deb2ca96c47a8a6e6a',
-  'quay.io/kubevirt/virt-handler:v1.8.4': 'd6b8f966f7f8cc032821d8c5d62507056381c739c886e3aa547482fb1ac6f6b0',
-  'quay.io/kubevirt/virt-launcher:v1.8.4': 'c89f733b1fdcc810d0b4326bbfc652a4cf3d25bc56cc8545f124d5cb71a1ce20',
-  'quay.io/kubevirt/virt-operator:v1.8.4': '65d23c9ad91707a4fb5f0103e04c12d02343437ac44e3a31608d7a1fff003d55',
-  'quay.io/kubevirt/virt-synchronization-controller:v1.8.4':
-    '631ade5aced9ffb248f2725759c7d37376d596875b05f6a331a12342a281a1ce',
   'quay.io/metallb/controller:v0.16.1': 'f51ab515de9ccd20dc3dccb093e48df8adddac019326c456f449e55ba91b6420',
   'quay.io/metallb/speaker:v0.16.1': '16561e96531e1852d5c229ad7fae6e994dcfa983ff7f4de6b6208b34a4e2ddbc',
   'registry.k8s.io/autoscaling/vpa-admission-controller:1.5.1':
@@ -66,10 +54,8 @@ export const releasedImages: Readonly<Record<string, string>> = {
     '9b75b9ade162136291d5e8f13a1dfc3dec71ee61419b1bfc112e0796ff8a6aa9',
   'registry.k8s.io/sig-storage/snapshot-controller:v7.0.0':
     '2084f69694f0fae24d1a3039e02102beaef3ae912c10e59094449196a63ffb7e',
-  'registry.k8s.io/sig-storage/snapshot-controller:v8.0.1':
-    '32b8e4254751c9935c796e6e5c07fe804250bd5032ab78f7133a00f75d504596',
   'registry.k8s.io/sig-storage/snapshot-controller:v8.2.0':
     '9dade8f2f3ab29e3919c41b343f8d77b12178ac51f25574d7ed2d45a3e3ef69d',
-  'registry.k8s.io/sig-storage/snapshot-validation-webhook:v8.0.1':
-    '7f058f8b3faac68d93c0abf2b97532820ec8ffff944f5919ce7039506ca24cbd',
+  'registry.k8s.io/sig-storage/snapshot-controller:v8.6.0':
+    '81e79f205083f105e573ba2ebfe5964ede7f69a154e8627f53ebbbccd3ed9f70',
 };

@@ -40,9 +40,14 @@ export function platformArtifacts(spec: RackSpec, flux: readonly KubeObject[]): 
         component,
       }),
     );
+  const filesOf = ({ id: component, files }: Component) =>
+    (files?.(facts) ?? []).map(({ url: reference, name }): Artifact => {
+      const base = facts.mirror?.manifests;
+      return { kind: 'manifest', reference, from: base === undefined ? reference : `${base}/${name}`, component };
+    });
   const all = [
     ...imagesOf({ id: 'flux', images: containers.flatMap((one) => digText(one, 'image') ?? []) }),
-    ...components.flatMap((one) => [...sourcesOf(one, facts), ...providersOf(one), ...imagesOf(one)]),
+    ...components.flatMap((one) => [...sourcesOf(one, facts), ...filesOf(one), ...providersOf(one), ...imagesOf(one)]),
     ...offeredCharts(facts).flatMap(({ id: kind, images = [], charts = [] }) => {
       const id = `service/${kind}`;
       return [...charts.flatMap((chart) => sourcesOf({ id, chart }, facts)), ...imagesOf({ id, images })];

@@ -3,13 +3,7 @@ import type { Component } from '../component.ts';
 import { logsUrl } from '../loki/loki.ts';
 import type { PlatformFacts } from '../platform-facts.ts';
 import { metricsUrl } from '../victoria-metrics/metrics-api.ts';
-import {
-  hasOncallPlugin,
-  oncallContainers,
-  oncallProvisioning,
-  oncallSettings,
-  oncallVolume,
-} from './oncall-plugin.ts';
+import { oncallContainers, oncallProvisioning, oncallSettings, oncallVolume } from './oncall-plugin.ts';
 
 export const grafanaApi = 'grafana.integreatly.org/v1beta1';
 const namespace = 'grafana';
@@ -41,7 +35,7 @@ const dataVolume = { name: 'grafana-data', persistentVolumeClaim: { claimName: '
 function grafanaSpec(facts: PlatformFacts): object {
   // Both data sources wait for storage. Without them, Grafana must be able to start before any pool exists.
   const hasVolume = facts.has('victoria-metrics') || facts.has('loki');
-  const hasPlugin = hasOncallPlugin(facts);
+  const hasPlugin = facts.has('oncall');
   const volumes = [...(hasVolume ? [dataVolume] : []), ...(hasPlugin ? [oncallVolume] : [])];
   const pod = { securityContext: { fsGroup: 10_001 }, volumes, ...(hasPlugin ? oncallContainers(image, facts) : {}) };
   return {
@@ -71,7 +65,7 @@ export const grafana: Component = {
       metadata: { name: 'grafana', namespace, labels },
       spec: grafanaSpec(facts),
     },
-    ...(hasOncallPlugin(facts) ? [oncallProvisioning(namespace, facts)] : []),
+    ...(facts.has('oncall') ? [oncallProvisioning(namespace, facts)] : []),
     ...(facts.has('victoria-metrics') ? [datasource('prometheus', metricsUrl(facts.dnsDomain))] : []),
     ...(facts.has('loki') ? [datasource('loki', logsUrl(facts.dnsDomain))] : []),
   ],

@@ -1,15 +1,9 @@
 import { stringify } from 'yaml';
 import type { KubeObject } from '../../kube/kube-object.ts';
+import { oncallPluginId as id, oncallPluginFile, oncallVersion as version } from '../oncall/oncall-release.ts';
 import type { PlatformFacts } from '../platform-facts.ts';
 
-const id = 'grafana-oncall-app';
-/** The release of the OnCall engine in the catalog. */
-const version = '1.16.5';
 const name = 'oncall-plugin';
-
-/** Whether Grafana gets OnCall's user interface. A rack with a mirror must not download it from grafana.com. */
-export const hasOncallPlugin = ({ has, mirror, monitoring }: PlatformFacts): boolean =>
-  has('oncall') && (mirror === undefined || monitoring.oncallPlugin !== undefined);
 
 /** Grafana settings that let the plugin create its own service account. */
 export const oncallSettings = {
@@ -42,17 +36,18 @@ export const oncallProvisioning = (namespace: string, { dnsDomain }: PlatformFac
 
 export const oncallVolume = { name, configMap: { name } };
 
-/** The containers that install the plugin once into Grafana's data volume, and mount its provisioning file. */
-export function oncallContainers(image: string, { monitoring }: PlatformFacts): object {
+/** The containers that install each version of the plugin once into Grafana's data volume, and mount its provisioning file. */
+export function oncallContainers(image: string, { monitoring, mirror }: PlatformFacts): object {
   const plugins = '/var/lib/grafana/plugins';
-  const source = monitoring.oncallPlugin === undefined ? [] : ['--pluginUrl', monitoring.oncallPlugin];
+  const url = monitoring.oncallPlugin ?? (mirror && `${mirror.manifests ?? ''}/${oncallPluginFile.name}`);
+  const source = url === undefined ? [] : ['--pluginUrl', url];
   const install = ['grafana', 'cli', '--pluginsDir', plugins, ...source, 'plugins', 'install', id, version];
   return {
     initContainers: [
       {
         name,
         image,
-        command: ['sh', '-c', 'test -e "$0" || exec "$@"', `${plugins}/${id}/plugin.json`, ...install],
+        command: ['sh', '-c', `grep -qsF '${version}"' "$0" || exec "$@"`, `${plugins}/${id}/plugin.json`, ...install],
         securityContext: { runAsNonRoot: true, runAsUser: 10_001, runAsGroup: 10_001, allowPrivilegeEscalation: false },
         volumeMounts: [{ name: 'grafana-data', mountPath: '/var/lib/grafana' }],
       },

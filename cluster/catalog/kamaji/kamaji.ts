@@ -1,6 +1,7 @@
 import type { Component, HelmValues } from '../component.ts';
 import type { PlatformFacts } from '../platform-facts.ts';
 
+/** Later releases fix vulnerabilities only in SQL and shared datastores. Here each cluster has its own etcd. */
 const version = '26.3.6-edge';
 
 const valuesAt =

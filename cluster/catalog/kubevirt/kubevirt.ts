@@ -1,6 +1,6 @@
 import type { Component } from '../component.ts';
 
-const version = 'v1.8.4';
+const version = 'v1.9.0';
 const namespace = 'kubevirt';
 
 export const kubevirt: Component = {
@@ -8,12 +8,12 @@ export const kubevirt: Component = {
   title: 'KubeVirt',
   purpose: 'virtual machines, with instance types',
   license: 'Apache-2.0',
-  kubernetes: { min: '1.33', max: '1.35' },
+  kubernetes: { min: '1.34', max: '1.36' },
   note: 'The machines need VT-x or AMD-V enabled in their firmware.',
   manifest: {
     url: `https://github.com/kubevirt/kubevirt/releases/download/${version}/kubevirt-operator.yaml`,
     version,
-    digest: 'd1d8264eec5b802c122bec6c54d8c3b11e119ee2a5c75602aaa8b53ea3857eda',
+    digest: 'f11307caafc3c23ffedf9887d8beb5a4419e2694da242fa68f63d1ec820de2e0',
   },
   namespace: { name: namespace, privileged: true },
   config: () => [
@@ -25,7 +25,11 @@ export const kubevirt: Component = {
         configuration: {
           evictionStrategy: 'LiveMigrate',
           vmRolloutStrategy: 'LiveUpdate',
-          developerConfiguration: { featureGates: ['HotplugVolumes', 'ExpandDisks', 'CPUManager', 'VMExport'] },
+          developerConfiguration: {
+            featureGates: ['HotplugVolumes', 'ExpandDisks', 'CPUManager', 'VMExport'],
+            // On by default since 1.9. They need more images, Kubernetes 1.35 and another webhook, in that order.
+            disabledFeatureGates: ['Template', 'ImageVolume', 'ExternalNetResourceInjection'],
+          },
         },
         workloadUpdateStrategy: { workloadUpdateMethods: ['LiveMigrate', 'Evict'] },
       },

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../kube/kube-object.ts';
 import { selfSigned } from '../cert-manager/cert-manager.ts';
 import type { Component } from '../component.ts';
+import { memoryBounds } from '../memory-bounds.ts';
 import { internalCa, withInternalTls } from './internal-tls.ts';
 import { storageClasses } from './storage-classes.ts';
 
@@ -13,7 +14,11 @@ export const linstor: Component = {
   license: 'Apache-2.0',
   chart: { repository: 'oci://ghcr.io/piraeusdatastore/piraeus-operator', name: 'piraeus', version: '2.10.2' },
   namespace: { name: namespace, privileged: true },
-  values: () => ({ installCRDs: true, tls: { certManagerIssuerRef: selfSigned } }),
+  values: () => ({
+    installCRDs: true,
+    tls: { certManagerIssuerRef: selfSigned },
+    operator: { resources: memoryBounds('64Mi', '1Gi') },
+  }),
   config: (facts) => [
     ...(facts.hasLinstorTls
       ? [...internalCa(namespace), ...[cluster, satellitesOnTalos].map(withInternalTls)]

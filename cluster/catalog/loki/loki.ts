@@ -2,6 +2,7 @@ import type { Component } from '../component.ts';
 import { memoryBounds } from '../memory-bounds.ts';
 
 const namespace = 'loki';
+const small = memoryBounds('32Mi', '512Mi');
 
 /** The URL for reading and writing logs. */
 export const logsUrl = (dnsDomain: string): string => `http://loki-gateway.${namespace}.svc.${dnsDomain}`;
@@ -51,7 +52,9 @@ export const loki: Component = {
       },
     },
     // Its pods have anti-affinity, so a rolling update would never finish on a single node.
-    gateway: { deploymentStrategy: { type: 'Recreate' } },
+    gateway: { deploymentStrategy: { type: 'Recreate' }, resources: small, metrics: { resources: small } },
+    lokiCanary: { resources: small },
+    memcachedExporter: { resources: small },
     // The chart's default requests nearly 10 GiB.
     chunksCache: { allocatedMemory: 512 },
   }),

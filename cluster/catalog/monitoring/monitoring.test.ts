@@ -87,17 +87,26 @@ describe('the OnCall plugin', () => {
     JSON.stringify(
       objectsOf({ with: ['oncall'], ...platform }).filter(({ metadata }) => metadata.namespace === 'grafana'),
     );
-  const source = { charts: 'oci://mirror.lab/charts' };
+  const source = { charts: 'oci://mirror.lab/charts', manifests: 'https://mirror.lab/files' };
+  const listedFor = (platform: object) =>
+    platformArtifacts(rackWith({ with: ['oncall'], ...platform }), []).filter(({ from }) => from.endsWith('.zip'));
 
   it('is installed at the version of the engine, and provisioned', () => {
-    expect(grafanaOf({})).toContain(`"install","grafana-oncall-app","${chartFacts('oncall').version}"`);
+    const engine = chartFacts('oncall').images[0]?.split(':v')[1];
+    expect(grafanaOf({})).toContain(`"install","grafana-oncall-app","${engine}"`);
     expect(grafanaOf({})).toContain('onCallApiUrl: http://oncall-engine.oncall.svc.cluster.local:8080');
   });
 
-  it('is never downloaded from grafana.com by a rack with a mirror', () => {
-    expect(grafanaOf({ source })).not.toContain('grafana-oncall-app');
+  it('is listed for a mirror and downloaded from there', () => {
+    const [file] = listedFor({ source });
+    expect(file?.from).toMatch(/^https:\/\/mirror\.lab\/files\//);
+    expect(grafanaOf({ source })).toContain(`"--pluginUrl","${file?.from}"`);
     expect(grafanaOf({ source })).toContain('"preinstall_disabled":"true"');
+  });
+
+  it('is downloaded from the URL in the rack file, if there is one', () => {
     const oncallPlugin = 'https://mirror.lab/oncall.zip';
+    expect(listedFor({ source, monitoring: { oncallPlugin } })).toEqual([]);
     expect(grafanaOf({ source, monitoring: { oncallPlugin } })).toContain(`"--pluginUrl","${oncallPlugin}"`);
   });
 });

@@ -1,6 +1,7 @@
 import type { Component } from '../component.ts';
 import { redisImage } from '../redis-operator/redis-image.ts';
 import { redisFailoverLabels } from '../redis-operator/redis-operator.ts';
+import { oncallPluginFile, oncallVersion } from './oncall-release.ts';
 
 const namespace = 'oncall';
 /** The operator must create this Secret, because secrets cannot be stored in the repository. */
@@ -12,7 +13,7 @@ export const oncall: Component = {
   purpose: 'on-call schedules and alert escalation',
   license: 'AGPL-3.0-only',
   upstream: 'archived',
-  note: 'Create a Secret `oncall` in the namespace `oncall` with long random values for `secretKey`, `mirageSecretKey` and `password`.',
+  note: 'Create a Secret `oncall` in the namespace `oncall` with `secretKey`, `mirageSecretKey` and `password`, each from `openssl rand -hex 32`.',
   chart: {
     repository: 'https://grafana.github.io/helm-charts',
     name: 'oncall',
@@ -21,6 +22,9 @@ export const oncall: Component = {
   },
   namespace: { name: namespace },
   values: ({ dnsDomain }) => ({
+    image: { tag: `v${oncallVersion}` },
+    // By default the Job is deleted after 20 seconds, while Helm may still be waiting for it.
+    migrate: { ttlSecondsAfterFinished: 3600 },
     base_url: `oncall-engine.${namespace}.svc.${dnsDomain}:8080`,
     // The Ingress would use base_url as its host, and a host cannot include a port.
     ingress: { enabled: false },
@@ -71,7 +75,8 @@ export const oncall: Component = {
   ready: [{ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', condition: 'Ready' }],
   watches: [{ apiVersion: 'v1', kind: 'Secret', name: secret, namespace }],
   needs: ['grafana', 'postgres-operator', 'redis-operator', 'storage'],
-  images: ['grafana/oncall:v1.16.5', redisImage],
+  images: [`grafana/oncall:v${oncallVersion}`, redisImage],
+  files: ({ monitoring }) => (monitoring.oncallPlugin === undefined ? [oncallPluginFile] : []),
   minutes: 20,
   isRetained: true,
 };

@@ -21,8 +21,8 @@ export const seaweedfs: Component = {
   chart: {
     repository: 'https://seaweedfs.github.io/seaweedfs/helm',
     name: 'seaweedfs',
-    version: '4.31.0',
-    digest: 'c03d79b5eb4e79c95f06bb23e5fbccce8eccae2c1ccd9fa8fe01ab6bc03feddd',
+    version: '4.44.0',
+    digest: 'cf7741928657659424a7011a903f925bc1c480a00cb4c0a6df93da8feaaa9cf2',
   },
   namespace: { name: 'seaweedfs' },
   values: ({ voters, replicas, has, dnsDomain }) => ({
@@ -38,12 +38,13 @@ export const seaweedfs: Component = {
     cosi: {
       enabled: has('objectstorage-controller'),
       image: cosiImages.driver,
-      sidecar: { image: cosiImages.sidecar },
+      resources: memoryBounds('32Mi', '512Mi'),
+      sidecar: { image: cosiImages.sidecar, resources: memoryBounds('32Mi', '512Mi') },
       endpoint: `http://seaweedfs-s3.seaweedfs.svc.${dnsDomain}:8333`,
     },
   }),
   needs: ['storage'],
   after: ['objectstorage-controller'],
-  images: ['chrislusf/seaweedfs:4.31', ...Object.values(cosiImages)],
+  images: ['chrislusf/seaweedfs:4.44', ...Object.values(cosiImages)],
   isRetained: true,
 };

@@ -53,7 +53,7 @@ function originOf({ kind, reference, from, digest, folder, files = {} }: Artifac
   if (kind === 'provider') return { type: 'provider', files };
   if (kind === 'chart')
     return folder === undefined ? { type: 'helm-repository' } : { type: 'git-chart', folder, commit };
-  return { type: /\.ya?ml$/.test(from) ? 'url' : 'kustomize' };
+  return { type: from.includes('?ref=') ? 'kustomize' : 'url' };
 }
 
 /** Flux's own source, if it is an artifact that the rack file does not generate. */
