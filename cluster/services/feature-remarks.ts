@@ -5,14 +5,15 @@ import { userSecretName } from './users/service-users.ts';
 import { namesIn } from './values/list-rule.ts';
 
 /** Notes on the users, external access and backups that an instance asks for. */
-export function featureRemarks(kind: ServiceKind, { name, namespace, values }: ServiceInstance): readonly string[] {
-  const { users = 'none', external, backupBucket = 'none' } = values;
+export function featureRemarks(kind: ServiceKind, instance: ServiceInstance): readonly string[] {
+  const { name, namespace, values } = instance;
+  const { users = 'none', external, externalPorts = 'none', backupBucket = 'none' } = values;
   const hasBackups = backupBucket !== 'none';
+  const fromOutside =
+    kind.externalAccess?.(instance) ?? describeExternalAddress({ name: `${name}-external`, namespace });
   return [
     ...namesIn(users).map((user) => `The password of ${user} is in the Secret ${userSecretName(name, user)}.`),
-    ...(external === 'enabled'
-      ? [`From outside, connect ${describeExternalAddress({ name: `${name}-external`, namespace })}.`]
-      : []),
+    ...(external === 'enabled' || externalPorts !== 'none' ? [`From outside, connect ${fromOutside}.`] : []),
     ...(hasBackups ? [`Backups need the bucket service ${backupBucket} in this tenant.`] : []),
     ...(hasBackups && kind.images?.includes(resticImage)
       ? [

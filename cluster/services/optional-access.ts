@@ -4,7 +4,7 @@ import { ifEnabled, switchRule } from './values/switch-rule.ts';
 import { onlyIf, type ValueRule } from './values/value-rule.ts';
 
 /** Limits a value that takes a LoadBalancer address to racks that have one to give. */
-const withAddressPool = (rule: ValueRule): ValueRule =>
+export const withAddressPool = (rule: ValueRule): ValueRule =>
   onlyIf(
     rule,
     ({ has, serviceAddresses }) => has('metallb') && serviceAddresses.length > 0,
@@ -12,6 +12,13 @@ const withAddressPool = (rule: ValueRule): ValueRule =>
   );
 
 export const externalRule: ValueRule = withAddressPool(switchRule('disabled'));
+
+/** For a service that has no authentication until it has users. */
+export const externalWithUsersRule: ValueRule = {
+  ...externalRule,
+  requires: 'users',
+  allowed: (facts) => `${externalRule.allowed(facts)}; disabled if users is none`,
+};
 
 interface Exposed {
   readonly name: string;
@@ -23,7 +30,11 @@ interface Exposed {
  * A LoadBalancer Service and the policy that admits its traffic, for as long as `action` holds. `ports` is a template
  * expression for a list of TCP ports.
  */
-function externalPorts({ name, namespace, pods }: Exposed, action: string, ports: string): readonly KubeObject[] {
+export function externalPorts(
+  { name, namespace, pods }: Exposed,
+  action: string,
+  ports: string,
+): readonly KubeObject[] {
   const metadata = { name: `${name}-external`, namespace };
   const eachPort = (fields: string) => unquoted(`[{{ range ${ports} }}{ ${fields}, protocol: TCP }, {{ end }}]`);
   return [

@@ -38,6 +38,8 @@ export interface ServiceKind<Value extends string = string> extends ServiceChart
   readonly minutes?: number;
   /** How to connect, as a phrase that follows "Connect". */
   access(instance: ServiceInstance<Value>): string;
+  /** The same from outside the cluster, if that is not through the Service `NAME-external`. */
+  externalAccess?(instance: ServiceInstance<Value>): string;
   /** Whether its operator creates a PodDisruptionBudget that allows no disruption with these values. */
   blocksDrains?(instance: ServiceInstance<Value>): boolean;
   /** A Secret that the operator must create, with the key `password`. */

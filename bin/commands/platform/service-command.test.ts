@@ -101,6 +101,6 @@ describe('rackwright service new', () => {
       /^postgres +version=v18 replicas=2 size=10Gi volumes=local cpu=500m memory=1Gi( \w+=\S+)* +none/m,
     );
     expect(world.said.out).toMatch(/^balancer .* platform\.serviceAddresses/m);
-    expect(world.said.out).toMatch(/^vm +disk=\? key=\? type=u1\.medium +kubevirt-cdi/m);
+    expect(world.said.out).toMatch(/^vm +disk=\? key=\? type=u1\.medium externalPorts=none +kubevirt-cdi/m);
   });
 });

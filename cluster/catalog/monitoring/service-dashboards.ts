@@ -112,8 +112,19 @@ export const serviceDashboards: readonly Dashboard[] = [
     ['etcd size', 'bytes', sumOf('etcd_mvcc_db_total_size_in_bytes', 'pod', ',job="tenant-datastore"')],
     ['etcd has a leader', 'short', sumOf('etcd_server_has_leader', 'pod', ',job="tenant-datastore"')],
   ),
-  withPods('vpn', 'VPN'),
-  withPods('http-cache', 'HTTP cache'),
+  withPods(
+    'vpn',
+    'VPN',
+    ['Access keys', 'short', sumOf('shadowsocks_keys')],
+    ['Client traffic by key', 'Bps', rateOf('shadowsocks_data_bytes', 'pod, access_key', ',dir=~"c[<>]p"')],
+    ['New TCP connections', 'ops', rateOf('shadowsocks_tcp_connections_opened')],
+  ),
+  withPods(
+    'http-cache',
+    'HTTP cache',
+    ['Requests, including those between replicas', 'ops', rateOf('nginx_http_requests_total')],
+    ['Connections', 'short', sumOf('nginx_connections_active')],
+  ),
   withPods(
     'balancer',
     'Balancers',

@@ -3,10 +3,19 @@ import { whileWanted } from '../chart/template-text.ts';
 import { podResources } from '../pod-resources.ts';
 import { matching, type ValueRule } from '../values/value-rule.ts';
 
+/** A field of a cron schedule whose numbers match `number`. */
+function cronField(number: string): string {
+  const entry = `(\\*|(${number})(-(${number}))?)(/[1-9][0-9]?)?`;
+  return `${entry}(,${entry})*`;
+}
+
+/** Minute, hour, day of the month, month and day of the week, in the ranges that Kubernetes accepts. */
+const cronFields = ['[0-5]?[0-9]', '[01]?[0-9]|2[0-3]', '0?[1-9]|[12][0-9]|3[01]', '0?[1-9]|1[0-2]', '[0-6]'];
+
 export const backupRules: Readonly<Record<'backupBucket' | 'backupSchedule' | 'backupKeep', ValueRule>> = {
   backupBucket: matching(/^[a-z]([a-z0-9-]{0,18}[a-z0-9])?$/, 'none, or the name of a bucket of this tenant', 'none'),
   backupSchedule: matching(
-    /^(hourly|daily|weekly|[\d*/,-]+( [\d*/,-]+){4})$/,
+    new RegExp(`^(hourly|daily|weekly|${cronFields.map(cronField).join(' ')})$`),
     'hourly, daily, weekly, or a cron schedule in UTC such as 30 2 * * *',
     'daily',
   ),

@@ -37,6 +37,7 @@ export function changeGuard(rules: ServiceChart['values']): string | undefined {
 /** A template condition: whether the rule forbids going from the installed value to the wanted one. */
 function isRefused(key: string, change: NonNullable<ValueRule['change']>): string {
   if (change.allows === 'growth') return `lt ${mebibytesOf(key)} ${mebibytesOf(key, '$installed')}`;
+  if (change.allows === 'increase') return `lt (int .Values.${key}) (int $installed.${key})`;
   const differs = `ne (toString .Values.${key}) $installed.${key}`;
   if (change.allows !== 'next') return differs;
   const steps = change.order.slice(1).map((next, at) => `"${change.order[at]}" "${next}"`);

@@ -29,6 +29,13 @@ export function fieldsInBlock(action: string, fields: object): object {
   return { [`${mark}/start`]: unquoted(`{{- ${action} }}`), ...fields, [`${mark}/end`]: unquoted('{{- end }}') };
 }
 
+/** Wraps an item of a list in a template action. Spread the result into the list. */
+export const itemInBlock = (action: string, item: object): readonly object[] => [
+  { [`${blockMark}/item`]: unquoted(`{{- ${action} }}`) },
+  item,
+  { [`${blockMark}/item`]: unquoted('{{- end }}') },
+];
+
 const removableMark = 'rackwright.dev/removable';
 
 /** Like `inBlock`, for an object that holds no data: Helm deletes it once the block no longer renders it. */
@@ -68,6 +75,8 @@ function documentOf(marked: object): string {
       node.type = node.value.includes('\n') ? Scalar.BLOCK_LITERAL : Scalar.QUOTE_SINGLE;
     },
   });
-  const text = document.toString({ lineWidth: 0 }).replaceAll(new RegExp(`${blockMark}/\\S+: `, 'g'), '');
+  const text = document
+    .toString({ lineWidth: 0 })
+    .replaceAll(new RegExp(`- ${blockMark}/item: |${blockMark}/\\S+: `, 'g'), '');
   return action === undefined ? text : `{{ ${action} }}\n${text}---\n{{ end }}\n`;
 }

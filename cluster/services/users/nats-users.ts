@@ -29,3 +29,14 @@ export const natsPasswords = (name: string): object =>
       [variable]: { valueFrom: { secretKeyRef: { name: userSecretName(name), key: 'password' } } },
     }),
   });
+
+/**
+ * Labels the pods that were started with users. External access selects only those, because its Service exists before
+ * the servers restart, and even if their upgrade fails.
+ */
+export const authenticatedPods = { 'rackwright.dev/authentication': 'required' };
+
+/** Pod template settings that add that label. */
+export const natsPodLabels: object = fieldsInBlock(`if ${hasUsers}`, {
+  merge: { metadata: { labels: authenticatedPods } },
+});

@@ -1,3 +1,4 @@
+import { listRule } from './list-rule.ts';
 import { matching, type ValueRule } from './value-rule.ts';
 
 const label = '[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?';
@@ -20,6 +21,17 @@ export const targets = matching(
   new RegExp(`^${hostForm}:${portForm}(,${hostForm}:${portForm})*$`),
   'a comma-separated list of HOST:PORT, such as 203.0.113.7:443,203.0.113.8:443',
 );
+
+/** TCP ports. YAML reads a single one as a number. */
+export const portList: ValueRule = {
+  ...listRule(portForm, 'different TCP ports, such as 22,443'),
+  schema: () => ({
+    type: ['string', 'integer'],
+    pattern: `^(none|${portForm}(,${portForm})*)$`,
+    minimum: 1,
+    maximum: 65_535,
+  }),
+};
 
 export const webServer = matching(
   new RegExp(`^https?://${hostForm}(:${portForm})?$`),

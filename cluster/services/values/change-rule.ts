@@ -8,3 +8,9 @@ export const growOnly = (rule: ValueRule): ValueRule => ({
   ...rule,
   change: { allows: 'growth', reason: 'a volume cannot shrink' },
 });
+
+/** A count that can be increased but not decreased. */
+export const increaseOnly = (rule: ValueRule, reason: string): ValueRule => ({
+  ...rule,
+  change: { allows: 'increase', reason },
+});

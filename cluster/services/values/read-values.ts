@@ -30,7 +30,7 @@ function forcedValue(
   return requires !== undefined && earlier[requires] === 'none' ? 'disabled' : undefined;
 }
 
-function fits(text: string, { schema, hasUniqueNames }: ValueRule, facts: PlatformFacts): boolean {
+function fits(text: string, { schema, hasUniqueNames, reserved = [] }: ValueRule, facts: PlatformFacts): boolean {
   const names = hasUniqueNames ? namesIn(text) : [];
-  return fitsSchema(text, schema(facts)) && new Set(names).size === names.length;
+  return fitsSchema(text, schema(facts)) && new Set(names).size === names.length && !reserved.includes(text);
 }

@@ -12,11 +12,13 @@ export interface ValueRule {
   readonly withSingle?: { readonly of: string; readonly is: string };
   /** It must be `disabled` while the earlier value of this name is `none`. */
   readonly requires?: string;
+  /** Values that the command refuses for a new instance. The chart accepts them, because existing ones may have them. */
+  readonly reserved?: readonly string[];
   /** It is a list in which no name may occur twice. */
   readonly hasUniqueNames?: true;
   /** Limits how the value of an installed service may change. */
   readonly change?: { readonly reason: string } & (
-    | { readonly allows: 'none' | 'growth' }
+    | { readonly allows: 'none' | 'growth' | 'increase' }
     | { readonly allows: 'next'; readonly order: readonly string[] }
   );
   /** For a version: the choices, oldest first. */

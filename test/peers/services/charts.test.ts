@@ -83,6 +83,38 @@ describe('the schema of a chart', () => {
   });
 });
 
+describe('a change to a running service', () => {
+  /** Upgrades a release that was installed with the value `from`. */
+  async function change(kind: string, key: string, from: string, to: string) {
+    const typed = (value: string) => serviceInstance(kind, { [key]: value });
+    const [record] = of(await renderReleases(typed(from), fullRack), 'ConfigMap');
+    return renderReleases(typed(to), fullRack, {}, dig(record, 'data') as object);
+  }
+
+  it.each([
+    ['kafka', 'replicas', '1', '3'],
+    ['nats', 'replicas', '1', '3'],
+    ['mariadb', 'replicas', '2', '3'],
+    ['rabbitmq', 'replicas', '3', '1'],
+    ['clickhouse', 'keepers', '1', '3'],
+    ['postgres', 'volumes', 'local', 'replicated'],
+    ['redis', 'size', '1Ti', '2Gi'],
+    ['disk', 'image', 'blank', 'https://images.example.org/a.img'],
+    ['vpn', 'port', '443', '8443'],
+    ['vpn', 'host', 'a.example.org', 'b.example.org'],
+  ])('of %s is refused for %s from %s to %s', async (kind, key, from, to) => {
+    await expect(change(kind, key, from, to)).rejects.toThrow(`${key} cannot change from ${from} to ${to}`);
+  });
+
+  it.each([
+    ['rabbitmq', 'replicas', '1', '3'],
+    ['mariadb', 'size', '10Gi', '20Gi'],
+    ['vpn', 'port', '443', '443'],
+  ])('of %s is accepted and recorded for %s from %s to %s', async (kind, key, from, to) => {
+    expect(of(await change(kind, key, from, to), 'ConfigMap')).toMatchObject([{ data: { [key]: to } }]);
+  });
+});
+
 describe('unusual names', () => {
   it.each(['null', 'true', 'e1'])('such as %s stay strings', async (name) => {
     const objects = await renderReleases(serviceInstance('vpn', { host: name }, name), fullRack);

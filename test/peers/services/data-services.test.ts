@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { dig, digList, type KubeObject, platformArtifacts, renderServiceInstance } from '../../../cluster/index.ts';
+import { requiredServiceValues } from '../../catalog/all-services.ts';
 import { crdProblems } from '../../catalog/crd-problems.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
 import { buildHelm } from './build-helm.ts';
@@ -10,11 +11,12 @@ beforeAll(async () => {
   await buildHelm();
 });
 
-/** Renders an instance whose HelmRelease has no values, like one that predates them. */
+/** Renders an instance whose HelmRelease has only the required values, like one that predates the others. */
 const renderWithoutValues = (kind: string) =>
   renderReleases(
     serviceInstance(kind).map((one) => ({ ...one, spec: { ...(one['spec'] as object), values: {} } })),
     fullRack,
+    Object.fromEntries(requiredServiceValues.get(kind) ?? []),
   );
 
 describe.each([
@@ -22,6 +24,8 @@ describe.each([
   ['redis', 'redis_exporter'],
   ['kafka', 'strimziMetricsReporter'],
   ['nats', 'promExporter'],
+  ['http-cache', 'nginx-prometheus-exporter'],
+  ['vpn', '"name":"exporter"'],
 ])('the exporter of %s', (kind, exporter) => {
   it('runs for a new instance, but not for an existing one or without monitoring', async () => {
     const unmonitored = rackWith({ profile: 'full', without: ['monitoring'] });
@@ -46,6 +50,8 @@ describe.each<[string, Record<string, string>, number[]]>([
   ['nats', { users, external: 'enabled' }, [4222]],
   ['redis', { external: 'enabled' }, [6379]],
   ['ferretdb', { external: 'enabled' }, [27_017]],
+  ['vm', { externalPorts: '22' }, [22]],
+  ['vm', { externalPorts: '22,443' }, [22, 443]],
 ])('%s with all features', (kind, values, ports) => {
   let objects: readonly KubeObject[];
   beforeAll(async () => {
@@ -107,6 +113,62 @@ describe('users', () => {
   });
 });
 
+it('NATS is exposed only through pods that were started with users', async () => {
+  const labelsOf = (objects: readonly KubeObject[]) =>
+    dig(of(objects, 'HelmRelease')[0], 'spec', 'values', 'podTemplate', 'merge', 'metadata', 'labels');
+  const exposed = await render('nats', { users, external: 'enabled' });
+  expect(labelsOf(exposed)).toEqual({ 'rackwright.dev/authentication': 'required' });
+  expect(dig(of(exposed, 'Service')[0], 'spec', 'selector')).toMatchObject(labelsOf(exposed) as object);
+  expect(labelsOf(await render('nats', {}))).toBeUndefined();
+});
+
+describe('Kafka', () => {
+  const brokersOf = (objects: readonly KubeObject[]) => dig(of(objects, 'Kafka')[0], 'spec', 'kafka');
+  const authentication = { type: 'scram-sha-512' };
+
+  it('keeps its anonymous listeners while it has no users', async () => {
+    const brokers = brokersOf(await renderWithoutValues('kafka'));
+    expect(brokers).not.toHaveProperty('authorization');
+    expect(digList(brokers, 'listeners')).toEqual([
+      { name: 'plain', port: 9092, type: 'internal', tls: false },
+      { name: 'tls', port: 9093, type: 'internal', tls: true },
+    ]);
+  });
+
+  it('requires a login on every listener once it has users, and limits each to its role', async () => {
+    const objects = await render('kafka', { users });
+    expect(objects.map(crdProblems).filter(Boolean)).toEqual([[], [], [], [], []]);
+    expect(brokersOf(objects)).toMatchObject({
+      listeners: [{ authentication }, { authentication }],
+      authorization: { type: 'simple' },
+    });
+    const onTopics = of(objects, 'KafkaUser').map((one) => [
+      one.metadata.name,
+      digList(one, 'spec', 'authorization', 'acls').find((acl) => dig(acl, 'resource', 'type') === 'topic'),
+    ]);
+    expect(onTopics).toMatchObject([
+      ['kafka-prod-user-ann', { operations: ['All'] }],
+      ['kafka-prod-user-web', { operations: ['Read', 'Write', 'DescribeConfigs'] }],
+      ['kafka-prod-user-no', { operations: ['Read', 'DescribeConfigs'] }],
+    ]);
+  });
+
+  it('opens only a listener with TLS and a login to the world', async () => {
+    const objects = await render('kafka', { users, external: 'enabled' });
+    expect(objects.flatMap((one) => crdProblems(one) ?? [])).toEqual([]);
+    expect(brokersOf(objects)).toMatchObject({
+      listeners: [
+        { authentication },
+        { authentication },
+        { type: 'loadbalancer', port: 9094, tls: true, authentication },
+      ],
+    });
+    expect(specsOf(objects, 'CiliumNetworkPolicy')).toMatchObject([
+      { ingress: [{ toPorts: [{ ports: [{ port: '9094' }] }] }] },
+    ]);
+  });
+});
+
 it('Kafka topics keep their name, and are kept when they are no longer listed', async () => {
   const topics = of(await render('kafka', { topics: 'a_b:12,a-b:1,10:3' }), 'KafkaTopic');
   expect(topics.flatMap(crdProblems)).toEqual([]);
@@ -127,6 +189,10 @@ describe('invalid values', () => {
     ['mariadb', 'backupSchedule', '* * *'],
     ['kafka', 'topics', 'orders:0'],
     ['nats', 'external', 'enabled'],
+    ['kafka', 'external', 'enabled'],
+    ['vm', 'externalPorts', '22,22'],
+    ['vm', 'externalPorts', '22,65536'],
+    ['postgres', 'backupSchedule', '2 30 * * *'],
   ])('of %s are rejected by Helm and by the command: %s=%s', async (kind, key, value) => {
     await expect(renderReleases(serviceInstance(kind), fullRack, { [key]: value })).rejects.toThrow(
       new RegExp(`(schema|execution error)[^]*${key}`),

@@ -51,6 +51,11 @@ describe('a load balancer', () => {
   );
 });
 
+it('a new VPN cannot take a port that its pod uses, but an existing one keeps it', async () => {
+  expect(() => serviceInstance('vpn', { port: '8081' })).toThrow(/--set port:/);
+  expect(await renderReleases(serviceInstance('vpn'), fullRack, { port: 9090 })).not.toEqual([]);
+});
+
 describe('an HTTP cache', () => {
   it('limits the cache to less than the size of its volume', async () => {
     const { settings } = await rendered('http-cache', { origin: 'http://web:8080', size: '10Gi' });

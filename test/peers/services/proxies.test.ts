@@ -9,7 +9,8 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { digList, digText } from '../../../cluster/index.ts';
+import { scrapeLabel } from '../../../cluster/catalog/monitoring/scrape-targets.ts';
+import { dig, digList, digText, type KubeObject } from '../../../cluster/index.ts';
 import { hangLimit } from '../../runner/hang-limit.ts';
 import { freePorts } from '../free-ports.ts';
 import { installFromConda } from '../install-from-conda.ts';
@@ -35,8 +36,8 @@ beforeAll(async () => {
 });
 afterAll(() => opened.disposeAsync());
 
-async function listen(server: Server): Promise<number> {
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+async function listen(server: Server, port = 0): Promise<number> {
+  await once(server.listen(port, '127.0.0.1'), 'listening');
   opened.defer(() => server.close().closeAllConnections());
   return (server.address() as AddressInfo).port;
 }
@@ -57,7 +58,7 @@ async function startCache(values: Readonly<Record<string, string>>, replicas: nu
   const headless = objects.find((one) => digText(one, 'spec', 'clusterIP') === 'None')!;
   const domain = `${headless.metadata.name}.tenant-shop.svc.cluster.local`;
   const service = `_${digText(digList(headless, 'spec', 'ports')[0], 'name')}._tcp.${domain}`;
-  const [dns, front, shard] = await freePorts(3);
+  const [dns, front, shard, status] = await freePorts(4);
   const addresses = Array.from({ length: replicas }, (_, at) => `127.0.0.${at + 2}`);
   // The records that CoreDNS serves for a headless Service.
   const records = addresses.flatMap((address) => {
@@ -75,6 +76,7 @@ async function startCache(values: Readonly<Record<string, string>>, replicas: nu
       .replace(/resolver \S+/, `resolver 127.0.0.1:${dns}`)
       .replace('listen 8080', `listen ${addresses[at]}:${front}`)
       .replace('listen 8081', `listen ${addresses[at]}:${shard}`)
+      .replace('listen 127.0.0.1:8082', `listen ${addresses[at]}:${status}`)
       .replace('/etc/ssl/certs/ca-certificates.crt', join(folder, 'trusted.crt'));
     await writeFile(join(home, 'nginx.conf'), local);
     // A single process, so that none is left behind when it is killed.
@@ -89,7 +91,22 @@ async function startCache(values: Readonly<Record<string, string>>, replicas: nu
     opened.defer(startProcess(nginx, args, home));
   }
   const urls = addresses.map((address) => `http://${address}:${front}`);
-  return { urls, homes };
+  return { urls, homes, objects, statusUrl: `http://${addresses[0]}:${status}/` };
+}
+
+const podOf = (objects: readonly KubeObject[]) =>
+  dig(
+    objects.find(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet'),
+    'spec',
+    'template',
+  );
+
+/** The second container of a pod, after checking that it would be scraped. */
+function exporterOf(objects: readonly KubeObject[]): unknown {
+  const [, exporter] = digList(podOf(objects), 'spec', 'containers');
+  expect(dig(podOf(objects), 'metadata', 'labels')).toHaveProperty([scrapeLabel]);
+  expect(exporter).toHaveProperty('ports.0.name', 'metrics');
+  return exporter;
 }
 
 const expectStatus = (url: string, status: number) =>
@@ -132,6 +149,11 @@ describe('real nginx with the config of an HTTP cache', () => {
     expect(headers.get('location')).toBe('/new');
   });
 
+  it('serves its counters where its exporter reads them', async () => {
+    expect(exporterOf(cache.objects)).toHaveProperty('args', ['--nginx.scrape-uri=http://127.0.0.1:8082/']);
+    expect(await (await fetch(cache.statusUrl)).text()).toMatch(/^Active connections: \d/);
+  });
+
   it('passes a large upload', async () => {
     const response = await fetch(`${cache.urls[0]}/upload`, { method: 'POST', body: Buffer.alloc(3_000_000) });
     expect(await response.text()).toBe('3000000');
@@ -157,6 +179,22 @@ describe('real nginx with the config of an HTTP cache', () => {
     expect((await fetch(`${urls[0]}/untrusted`)).status).toBe(502);
     expect(requested).not.toContain('/untrusted');
   });
+});
+
+it('the exporter of a VPN relays metrics from loopback, and outlives a scrape before Outline has started', async () => {
+  const exporter = exporterOf(await renderReleases(serviceInstance('vpn'), fullRack));
+  expect(exporter).toMatchObject({ args: ['9093', '9092'], ports: [{ containerPort: 9093 }] });
+  const [port = 0, outline = 0] = await freePorts(2);
+  const [, ...script] = digList(exporter, 'command').map(String);
+  const local = script.map((text) => text.replace('listen(from)', "listen(from, '127.0.0.1')"));
+  opened.defer(startProcess(process.execPath, [...local, String(port), String(outline)], folder));
+  const scrape = () => fetch(`http://127.0.0.1:${port}/metrics`);
+  await vi.waitFor(() => expect(scrape()).rejects.not.toHaveProperty('cause.code', 'ECONNREFUSED'), soon);
+  await listen(
+    createServer(({ url }, response) => response.end(url)),
+    outline,
+  );
+  expect(await (await scrape()).text()).toBe('/metrics');
 });
 
 describe('real HAProxy with the config of a balancer', () => {

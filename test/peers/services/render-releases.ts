@@ -22,12 +22,13 @@ const charts = new WeakMap<RackSpec, ReturnType<typeof serviceCharts>>();
 
 /**
  * Renders the HelmReleases among these objects with `helm template`. `edited` simulates values that were changed by
- * hand.
+ * hand, and `installed` the ConfigMap of an earlier release, which `helm template` cannot look up.
  */
 export async function renderReleases(
   objects: readonly KubeObject[],
   rack: RackSpec,
   edited = {},
+  installed = {},
 ): Promise<KubeObject[]> {
   if (!charts.has(rack)) charts.set(rack, serviceCharts(rack));
   const [helm, cwd] = [await buildHelm(), await mkdtemp(join(tmpdir(), 'rackwright-helm-'))];
@@ -41,7 +42,8 @@ export async function renderReleases(
       const values = JSON.stringify({ ...(dig(release, 'spec', 'values') as object), ...edited });
       for (const { path, text } of [...chart.files, { path: 'values.json', text: values }]) {
         await mkdir(dirname(join(cwd, path)), { recursive: true });
-        await writeFile(join(cwd, path), text);
+        const found = `(fromJson \`${JSON.stringify({ data: installed })}\`)`;
+        await writeFile(join(cwd, path), text.replace(/\(lookup "v1" "ConfigMap" [^)]*"-installed"\)\)/, found));
       }
       const { name, namespace = '' } = release.metadata;
       const args = ['template', name, `./${chart.name}`, '--namespace', namespace, '--values', 'values.json'];

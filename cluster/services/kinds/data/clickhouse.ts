@@ -8,7 +8,7 @@ import { defineService, type ServiceInstance } from '../../service-kind.ts';
 import { clickhouseUsers } from '../../users/clickhouse-users.ts';
 import { userSecrets, usersRule } from '../../users/service-users.ts';
 import { amount } from '../../values/amount.ts';
-import { growOnly } from '../../values/change-rule.ts';
+import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule, replicaCountRule } from '../../values/value-rule.ts';
 import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
@@ -25,7 +25,7 @@ export const clickhouse = defineService({
   values: {
     version: versionRule(releases, 'v25.3'),
     replicas: replicaCountRule(2),
-    keepers: quorumReplicaCountRule,
+    keepers: fixed(quorumReplicaCountRule, 'the operator does not change the members of a running Keeper one by one'),
     size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('1'),
     memory: amount('4Gi', '2Gi'),

@@ -1,10 +1,15 @@
-import { inBlock, unquoted } from '../../chart/template-text.ts';
+import { inBlock, unquoted, whileWanted } from '../../chart/template-text.ts';
+import { describeExternalAddress, openToWorld } from '../../external-access.ts';
+import { externalWithUsersRule } from '../../optional-access.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { metricsRule, withMetrics } from '../../service-metrics.ts';
+import { kafkaAuthorization, kafkaUsers, scramAuthentication } from '../../users/kafka-users.ts';
+import { hasUsers, userSecretName, usersRule } from '../../users/service-users.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
 import { entriesOf, entryName, entrySetting, listRule } from '../../values/list-rule.ts';
+import { ifEnabled } from '../../values/switch-rule.ts';
 import { cpuRule, quorumReplicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 import { byRelease, versionRule } from '../../values/version-rule.ts';
 
@@ -16,9 +21,25 @@ const releases = [
 /** An object name cannot contain `_`. The hash keeps `a_b` apart from `a-b`. */
 const topicId = `{{ replace "_" "-" ${entryName} }}-{{ sha256sum ${entryName} | trunc 6 }}`;
 
+const externalPort = 9094;
+
+/** The internal listeners allow anonymous clients until there is a user. The external one never does. */
+function listeners(): string {
+  const internal = [
+    { name: 'plain', port: 9092, type: 'internal', tls: false },
+    { name: 'tls', port: 9093, type: 'internal', tls: true },
+  ];
+  const external = { name: 'external', port: externalPort, type: 'loadbalancer', tls: true };
+  const secured = (all: readonly object[]) => JSON.stringify(all.map((one) => ({ ...one, ...scramAuthentication })));
+  return (
+    `{{ ${ifEnabled('external')} }}${secured([...internal, external])}` +
+    `{{ else if ${hasUsers} }}${secured(internal)}{{ else }}${JSON.stringify(internal)}{{ end }}`
+  );
+}
+
 export const kafka = defineService({
   id: 'kafka',
-  purpose: 'Kafka, without authentication',
+  purpose: 'Kafka',
   needs: ['kafka-operator', 'storage'],
   values: {
     version: versionRule(releases, 'v4.3'),
@@ -32,6 +53,8 @@ export const kafka = defineService({
       '[a-z0-9]{1,30}([._-][a-z0-9]{1,30}){0,5}:[1-9][0-9]{0,3}',
       'NAME:PARTITIONS, such as orders:12. NAME is unique and in lower case',
     ),
+    users: usersRule,
+    external: externalWithUsersRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -46,10 +69,8 @@ export const kafka = defineService({
         spec: {
           kafka: {
             version: byRelease(releases, ({ tag }) => tag),
-            listeners: [
-              { name: 'plain', port: 9092, type: 'internal', tls: false },
-              { name: 'tls', port: 9093, type: 'internal', tls: true },
-            ],
+            listeners: unquoted(listeners()),
+            ...kafkaAuthorization,
             config: {
               'default.replication.factor': copied,
               'offsets.topic.replication.factor': copied,
@@ -95,8 +116,23 @@ export const kafka = defineService({
         metadata: { name: `${name}-${topicId}`, namespace, labels: cluster },
         spec: { topicName: `{{ ${entryName} }}`, partitions: unquoted(`{{ ${entrySetting} }}`), replicas: copied },
       }),
+      kafkaUsers(name, namespace),
+      // Strimzi creates the LoadBalancer Services: one to bootstrap, and one for each broker.
+      whileWanted(
+        ifEnabled('external'),
+        openToWorld({
+          name: `${name}-external`,
+          namespace,
+          pods: { ...cluster, 'strimzi.io/pool-name': name },
+          port: String(externalPort),
+          protocols: ['TCP'],
+        }),
+      ),
     ];
   },
   ready: [{ apiVersion: 'kafka.strimzi.io/v1', kind: 'Kafka', condition: 'Ready' }],
-  access: ({ name }) => `at ${name}-kafka-bootstrap:9092, or 9093 with TLS`,
+  access: ({ name, values }) =>
+    `at ${name}-kafka-bootstrap:9092, or 9093 with TLS${values.users === 'none' ? '' : `, by SCRAM-SHA-512 as ${userSecretName(name, 'USER')}`}`,
+  externalAccess: ({ name, namespace }) =>
+    `${describeExternalAddress({ name: `${name}-kafka-external-bootstrap`, namespace })}, port ${externalPort}, with TLS and the CA in the Secret ${name}-cluster-ca-cert`,
 });

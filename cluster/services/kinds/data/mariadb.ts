@@ -9,7 +9,7 @@ import { exporterResources, metricsRule, withMetrics } from '../../service-metri
 import { mariadbUsers } from '../../users/mariadb-users.ts';
 import { usersRule } from '../../users/service-users.ts';
 import { amount } from '../../values/amount.ts';
-import { growOnly } from '../../values/change-rule.ts';
+import { fixed, growOnly } from '../../values/change-rule.ts';
 import { cpuRule, replicaCountRule, storageClassRule } from '../../values/value-rule.ts';
 import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
@@ -29,7 +29,10 @@ export const mariadb = defineService({
   needs: ['mariadb-operator', 'storage'],
   values: {
     version: versionRule(releases, 'v11.8'),
-    replicas: replicaCountRule(2),
+    replicas: fixed(
+      replicaCountRule(2),
+      'a new replica would lack the existing data, and a removed one may be the primary',
+    ),
     size: growOnly(amount('10Gi', '1Gi')),
     volumes: storageClassRule('replicas'),
     cpu: cpuRule('500m'),

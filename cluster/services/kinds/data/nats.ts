@@ -1,11 +1,11 @@
 import { natsChart, natsReloader } from '../../../catalog/nats/nats.ts';
 import { chartObjects } from '../../../delivery/chart-objects.ts';
 import { inBlock, unquoted } from '../../chart/template-text.ts';
-import { externalRule, ifExternal } from '../../optional-access.ts';
+import { externalWithUsersRule, ifExternal } from '../../optional-access.ts';
 import { claimOf, hasMultipleReplicas, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { exporterResources, metricsRule, withMetrics } from '../../service-metrics.ts';
-import { natsAuthorization, natsPasswords } from '../../users/nats-users.ts';
+import { authenticatedPods, natsAuthorization, natsPasswords, natsPodLabels } from '../../users/nats-users.ts';
 import { userSecrets, usersRule } from '../../users/service-users.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
 import { fixed, growOnly } from '../../values/change-rule.ts';
@@ -31,11 +31,7 @@ export const nats = defineService({
     memory: amount('512Mi', '128Mi'),
     metrics: metricsRule,
     users: usersRule,
-    external: {
-      ...externalRule,
-      requires: 'users',
-      allowed: (facts) => `${externalRule.allowed(facts)}; disabled if users is none`,
-    },
+    external: externalWithUsersRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const replicas = unquoted(values.replicas);
@@ -59,6 +55,7 @@ export const nats = defineService({
       },
       podTemplate: {
         topologySpreadConstraints: { 'kubernetes.io/hostname': { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' } },
+        ...natsPodLabels,
       },
       natsBox: { enabled: false },
       ...withMetrics(facts, { promExporter: { enabled: true, merge: { resources: exporterResources } } }),
@@ -77,7 +74,11 @@ export const nats = defineService({
       metadata: { name: `${name}-js-${name}-{{ . }}`, namespace },
       spec: claimOf(values.size, 'replicated'),
     });
-    const pods = { 'app.kubernetes.io/name': 'nats', 'app.kubernetes.io/instance': release.releaseName };
+    const pods = {
+      'app.kubernetes.io/name': 'nats',
+      'app.kubernetes.io/instance': release.releaseName,
+      ...authenticatedPods,
+    };
     return [
       ...chartObjects(release, natsChart, settings, facts),
       claims,

@@ -4,7 +4,7 @@ import { onePodPerNode, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
 import { rabbitmqUsers, rabbitmqUsersRule } from '../../users/rabbitmq-users.ts';
 import { amount } from '../../values/amount.ts';
-import { growOnly } from '../../values/change-rule.ts';
+import { growOnly, increaseOnly } from '../../values/change-rule.ts';
 import { cpuRule, quorumReplicaCountRule } from '../../values/value-rule.ts';
 import { releaseImage, releaseImages, versionRule } from '../../values/version-rule.ts';
 
@@ -20,7 +20,7 @@ export const rabbitmq = defineService({
   needs: ['rabbitmq-operator', 'storage'],
   values: {
     version: versionRule(releases, 'v4.2'),
-    replicas: quorumReplicaCountRule,
+    replicas: increaseOnly(quorumReplicaCountRule, 'the operator cannot remove a node'),
     size: growOnly(amount('10Gi', '1Gi')),
     cpu: cpuRule('500m'),
     memory: amount('1Gi', '512Mi'),

@@ -1,6 +1,11 @@
+import { externalPorts, withAddressPool } from '../../optional-access.ts';
 import { defineService } from '../../service-kind.ts';
+import { portList } from '../../values/address-rule.ts';
+import { entriesOf } from '../../values/list-rule.ts';
 import { matching } from '../../values/value-rule.ts';
 import { instanceType } from './instance-type.ts';
+
+const openPorts = entriesOf('externalPorts');
 
 export const vm = defineService({
   id: 'vm',
@@ -13,6 +18,7 @@ export const vm = defineService({
       'an SSH public key, such as the contents of ~/.ssh/id_ed25519.pub',
     ),
     type: instanceType,
+    externalPorts: withAddressPool(portList),
   },
   objects: ({ name, namespace, values, facts }) => [
     {
@@ -47,6 +53,8 @@ export const vm = defineService({
         },
       },
     },
+    // KubeVirt sets this label. One of our own would reach a running VM only after a restart.
+    ...externalPorts({ name, namespace, pods: { 'vmi.kubevirt.io/id': name } }, `if ${openPorts}`, openPorts),
   ],
   ready: [{ apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachine', condition: 'Ready' }],
   access: ({ name, namespace }) => `with SSH: virtctl ssh -n ${namespace} USER@vm/${name}`,

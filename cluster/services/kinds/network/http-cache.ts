@@ -1,13 +1,19 @@
 import { describeExternalAddress } from '../../external-access.ts';
 import { claimOf } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { type Exporter, exporterSidecar, metricsRule } from '../../service-metrics.ts';
 import { port, webServer } from '../../values/address-rule.ts';
 import { amount, mebibytesOf } from '../../values/amount.ts';
 import { cpuRule, oneOf, replicaCountRule } from '../../values/value-rule.ts';
-import { nginxConfig, shardPort } from './nginx-config.ts';
+import { nginxConfig, shardPort, statusAddress } from './nginx-config.ts';
 import { fullAddress, proxyObjects, proxyPods } from './proxy-objects.ts';
 
 const image = 'docker.io/library/nginx:1.30.8-alpine';
+const exporter: Exporter = {
+  image: 'docker.io/nginx/nginx-prometheus-exporter:1.5.3',
+  args: [`--nginx.scrape-uri=http://${statusAddress}/`],
+  port: 9113,
+};
 
 export const httpCache = defineService({
   id: 'http-cache',
@@ -27,6 +33,7 @@ export const httpCache = defineService({
     size: amount('10Gi', '1Gi'),
     cpu: cpuRule('100m'),
     memory: amount('256Mi', '128Mi'),
+    metrics: metricsRule,
   },
   objects: ({ name, namespace, values, facts }) => {
     const origin = fullAddress('.Values.origin', facts.dnsDomain);
@@ -58,6 +65,7 @@ export const httpCache = defineService({
       }),
       keepsClientAddress: true,
       user: 101,
+      sidecars: exporterSidecar(facts, exporter),
       volume: {
         path: '/cache',
         // Each replica has its own ephemeral volume, so on another node it starts empty instead of waiting for this
@@ -67,6 +75,6 @@ export const httpCache = defineService({
     });
     return [...proxy, shards];
   },
-  images: [image],
+  images: [image, exporter.image],
   access: (instance) => `${describeExternalAddress(instance)}, port ${instance.values.port}`,
 });

@@ -1,7 +1,11 @@
+import { ifEnabled } from '../../values/switch-rule.ts';
 import { proxyPort } from './proxy-objects.ts';
 
 /** The port on which a replica serves its part of the cache to the others. */
 export const shardPort = { name: 'shard', port: 8081 };
+
+/** Where a replica serves its counters to the exporter in its pod. */
+export const statusAddress = '127.0.0.1:8082';
 
 interface Cache {
   readonly origin: string;
@@ -73,5 +77,11 @@ http {
       add_header X-Cache-Status $upstream_cache_status;
     }
   }
+  {{- ${ifEnabled('metrics')} }}
+  server {
+    listen ${statusAddress};
+    location / { stub_status; }
+  }
+  {{- end }}
 }
 `;

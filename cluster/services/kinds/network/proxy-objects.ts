@@ -1,8 +1,8 @@
-import { scrapeLabel } from '../../../catalog/monitoring/scrape-targets.ts';
 import type { KubeObject } from '../../../kube/kube-object.ts';
-import { fieldsInBlock, unquoted } from '../../chart/template-text.ts';
+import { unquoted } from '../../chart/template-text.ts';
 import { exposeWithLoadBalancer } from '../../external-access.ts';
 import { onePodPerNode, podResources } from '../../pod-resources.ts';
+import { scrapedPod } from '../../service-metrics.ts';
 import { ifEnabled } from '../../values/switch-rule.ts';
 
 interface Proxy {
@@ -18,6 +18,7 @@ interface Proxy {
   readonly keepsClientAddress?: boolean;
   /** The port of its metrics, which it serves if the value `metrics` is enabled. */
   readonly metricsPort?: number;
+  readonly sidecars?: readonly object[];
   readonly volume?: { readonly path: string; readonly source: object };
 }
 
@@ -33,9 +34,9 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
   const { name, namespace, values, image, command, settings, user, volume, keepsClientAddress = false } = proxy;
   const replicas = unquoted(values.replicas);
   const pods = proxyPods(name);
-  const { metricsPort } = proxy;
+  const { metricsPort, sidecars = [] } = proxy;
   const whenScraped = `{{ ${ifEnabled('metrics')} }}, { name: metrics, containerPort: ${metricsPort} }{{ end }}`;
-  const scraped = metricsPort === undefined ? {} : fieldsInBlock(ifEnabled('metrics'), { [scrapeLabel]: 'enabled' });
+  const scraped = metricsPort === undefined && sidecars.length === 0 ? {} : scrapedPod;
   const mounts = [
     { name: 'settings', mountPath: '/settings', readOnly: true },
     ...(volume === undefined ? [] : [{ name: 'data', mountPath: volume.path }]),
@@ -67,6 +68,7 @@ export function proxyObjects(proxy: Proxy): readonly KubeObject[] {
                 resources: podResources(values),
                 volumeMounts: mounts,
               },
+              ...sidecars,
             ],
             volumes: [
               {

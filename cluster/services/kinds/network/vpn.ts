@@ -2,6 +2,7 @@ import { selfSigned } from '../../../catalog/cert-manager/cert-manager.ts';
 import { exposeWithLoadBalancer } from '../../external-access.ts';
 import { claimOf, podResources } from '../../pod-resources.ts';
 import { defineService } from '../../service-kind.ts';
+import { type Exporter, exporterSidecar, metricsRule, scrapedPod } from '../../service-metrics.ts';
 import { host, port } from '../../values/address-rule.ts';
 import { amount } from '../../values/amount.ts';
 import { fixed } from '../../values/change-rule.ts';
@@ -12,17 +13,43 @@ const state = '/root/shadowbox/persisted-state';
 
 const firstStartOnly = 'Outline reads it only on its first start';
 
+const outlineMetricsPort = 9092;
+const exporterPort = 9093;
+
+/** The management API, Outline's own Prometheus and its two targets, and the exporter. */
+const usedPorts = [8081, 9090, 9091, outlineMetricsPort, exporterPort].map(String);
+
+/** Outline serves its metrics only on loopback, so the Node.js in its image relays them. */
+const exporter: Exporter = {
+  image,
+  command: [
+    'node',
+    '-e',
+    `const [from, to] = process.argv.slice(1).map(Number);
+process.on('SIGTERM', () => process.exit());
+net.createServer((client) => stream.pipeline(client, net.connect(to, '127.0.0.1'), client, () => client.destroy())).listen(from);
+`,
+  ],
+  args: [exporterPort, outlineMetricsPort].map(String),
+  port: exporterPort,
+};
+
 export const vpn = defineService({
   id: 'vpn',
   purpose: 'Outline VPN server for internet access through the cluster',
   needs: ['cert-manager', 'metallb', 'storage'],
   values: {
     host: fixed(host('the public host name or IP address'), firstStartOnly),
-    port: fixed(port('443'), firstStartOnly),
+    port: {
+      ...fixed(port('443'), firstStartOnly),
+      reserved: usedPorts,
+      allowed: () => `a port from 1 to 65535, except ${usedPorts.join(', ')}`,
+    },
     cpu: cpuRule('100m'),
     memory: amount('512Mi', '256Mi'),
+    metrics: metricsRule,
   },
-  objects: ({ name, namespace, values }) => {
+  objects: ({ name, namespace, values, facts }) => {
     const pods = { 'app.kubernetes.io/name': name };
     const certificate = `${name}-api`;
     const data = { name: 'data', mountPath: state };
@@ -44,7 +71,7 @@ export const vpn = defineService({
           serviceName: name,
           selector: { matchLabels: pods },
           template: {
-            metadata: { labels: pods },
+            metadata: { labels: { ...pods, ...scrapedPod } },
             spec: {
               automountServiceAccountToken: false,
               // The image exists only for amd64.
@@ -78,6 +105,7 @@ export const vpn = defineService({
                   resources: podResources(values),
                   volumeMounts: [data, { name: 'certificate', mountPath: '/certificate', readOnly: true }],
                 },
+                ...exporterSidecar(facts, exporter),
               ],
               volumes: [{ name: 'certificate', secret: { secretName: certificate } }],
             },
