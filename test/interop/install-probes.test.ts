@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runCommand } from '../firmware/run-command.ts';
 import { RunningProgram } from '../firmware/running-program.ts';
+import { patientEnvironment } from '../runner/hang-limit.ts';
 
 const mine = `d-${process.pid}-me`;
 const theirs = `d-${process.pid}-them`;
@@ -15,15 +16,13 @@ const ip = (...command: string[]) =>
     'ip',
     command.flatMap((words) => words.split(' ')),
   );
-const probe = async (...args: string[]) =>
-  JSON.parse(
-    await runCommand('ip', [
-      ...`netns exec ${mine}`.split(' '),
-      process.execPath,
-      resolve('test/interop/probe-program.ts'),
-      ...args,
-    ]),
-  ) as unknown;
+async function runProbe(args: readonly string[], env: Readonly<Record<string, string>>): Promise<unknown> {
+  const command = ['netns', 'exec', mine, process.execPath, resolve('test/interop/probe-program.ts'), ...args];
+  return JSON.parse(await runCommand('ip', command, undefined, env)) as unknown;
+}
+const probe = (...args: string[]) => runProbe(args, patientEnvironment);
+/** For a server that never responds, with the default timeout. */
+const probeSilent = (...args: string[]) => runProbe(args, {});
 
 /** Two hosts joined by a veth pair: the local one, and a peer with several addresses that responds only on port 53. */
 beforeAll(async () => {
@@ -91,7 +90,7 @@ describe('the DNS probe against dnsmasq', () => {
   });
 
   it('reports an unreachable server', async () => {
-    expect(await probe('dns', '10.99.0.9', 'ghcr.io')).toEqual({ kind: 'silent' });
+    expect(await probeSilent('dns', '10.99.0.9', 'ghcr.io')).toEqual({ kind: 'silent' });
   });
 });
 
@@ -124,7 +123,7 @@ describe('the NTP probe against chrony', () => {
     };
     near(await probe('time', '10.99.0.2', '10.99.0.4'));
     near(await probe('time', 'ntp.example', '10.99.0.4'));
-    expect(await probe('time', '10.99.0.9', '10.99.0.4')).toEqual({ servers: [{ server: '10.99.0.9' }] });
+    expect(await probeSilent('time', '10.99.0.9', '10.99.0.4')).toEqual({ servers: [{ server: '10.99.0.9' }] });
     await rm(folder, { recursive: true });
   });
 });

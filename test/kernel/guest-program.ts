@@ -1,13 +1,14 @@
 import { createInterface } from 'node:readline';
 import { thisNode } from '../../bin/adapters/node/node-world.ts';
-import { minutes } from '../../core/values/millis.ts';
+import { millis } from '../../core/values/millis.ts';
 import { runNodeCommand } from '../../node-agent/run-node-command.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 
 /** A request to the guest: a shell command or a node agent command. */
 export type GuestRequest = { readonly shell: string } | { readonly order: object };
 
 /** With -x, stderr names the command that failed. */
-const runShell = (words: string) => thisNode.run('sh', ['-xc', words], minutes(2));
+const runShell = (words: string) => thisNode.run('sh', ['-xc', words], millis(hangLimit));
 
 const runAgentCommand = (command: object) =>
   runNodeCommand(thisNode, JSON.stringify(command)).catch((thrown: unknown) => ({ failed: String(thrown) }));

@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
 import { login, startRegistry } from '../peers/platform/start-registry.ts';
+import { patientEnvironment } from '../runner/hang-limit.ts';
 import { expectWorking, openScratch, runAsUser } from './try-command.ts';
 
 const opened = new AsyncDisposableStack();
@@ -104,7 +105,7 @@ describe('npm run package', () => {
     const push = (...more: readonly string[]) =>
       execa(join(archived(), 'bin/rackwright'), ['node-agent', 'push', '--insecure', ...more], {
         cwd: scratch,
-        env,
+        env: { ...env, ...patientEnvironment },
         reject: false,
       });
     expect(await push()).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/: pushed\.$/) as string });

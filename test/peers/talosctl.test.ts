@@ -8,6 +8,7 @@ import { connectKube } from '../../cluster/index.ts';
 import { defaultInstaller } from '../../simulator/api/image-store.ts';
 import { type Lab, startLab } from '../../simulator/lab.fixture.ts';
 import { renderTalosconfig } from '../../talos/index.ts';
+import { hangLimit } from '../runner/hang-limit.ts';
 import { buildGo } from './build-go.ts';
 
 const run = promisify(execFile);
@@ -69,7 +70,7 @@ it('talosctl upgrade installs, drains, reboots and uncordons a node', async () =
     '--progress',
     'plain',
     '--timeout',
-    '40s',
+    `${hangLimit}ms`,
   );
   expect(stderr).toMatch(/cordoned[^]*evicted pod default\/web[^]*uncordoned/);
   expect(await talosctl('node-1', 'version', '--short')).toContain('v1.13.9');

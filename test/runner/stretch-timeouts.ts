@@ -1,7 +1,7 @@
-import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll } from 'vitest';
 import { deferTimeouts } from '../../simulator/time/defer-timeouts.ts';
+import { loadFactor } from './load-factor.ts';
 
 /** A test passes a shorter timeout only when it expects it to expire. */
 const shortestStretched = 1000;
@@ -11,7 +11,6 @@ const shortestStretched = 1000;
 afterAll(
   deferTimeouts((span) => async () => {
     if (span < shortestStretched) return;
-    const [load = 0] = loadavg();
-    await setTimeout(span * Math.max(0, load / availableParallelism() - 1), undefined, { ref: false });
+    await setTimeout(span * (loadFactor() - 1), undefined, { ref: false });
   }),
 );

@@ -12,7 +12,7 @@ import { digestOf, FakeUpstream } from '../../fakes/fake-upstream.ts';
 import { freePorts } from '../../peers/free-ports.ts';
 import { startProcess } from '../../peers/kube-apiserver/start-control-plane.ts';
 import { login, startRegistry } from '../../peers/platform/start-registry.ts';
-import { hangLimit } from '../../runner/hang-limit.ts';
+import { hangLimit, patientEnvironment } from '../../runner/hang-limit.ts';
 import { startUpstream, type Upstream } from './start-upstream.ts';
 
 const opened = new AsyncDisposableStack();
@@ -25,6 +25,7 @@ async function run(program: string, ...args: string[]): Promise<string> {
   const env = {
     PATH: process.env['PATH'],
     HOME: folder,
+    ...patientEnvironment,
     RACKWRIGHT_REGISTRY_USER: login.user,
     RACKWRIGHT_REGISTRY_PASSWORD: login.password,
   };
@@ -76,7 +77,7 @@ beforeAll(async () => {
     ),
   );
   await vi.waitFor(() => fetch(`http://${served}/v2/`), soon);
-}, hangLimit);
+});
 afterAll(() => opened.disposeAsync());
 
 describe('a bundle', () => {

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { loadFactor } from '../../runner/load-factor.ts';
 
 /** One member of a real etcd cluster, in its own process. */
 export interface RealMember {
@@ -15,8 +16,16 @@ export interface RealMember {
 
 export const etcdctlEnv = () => ({ ...process.env, ETCDCTL_API: '3' });
 
+/** The default timeouts of etcdctl, grown with the load. Tests of a lost member or quorum wait for them to expire. */
+export const etcdctlTimeouts = (): readonly string[] => [
+  `--dial-timeout=${Math.ceil(2 * loadFactor())}s`,
+  `--command-timeout=${Math.ceil(5 * loadFactor())}s`,
+];
+
 export async function runEtcdctl(...words: readonly string[]): Promise<string> {
-  return (await promisify(execFile)('etcdctl', [...words], { env: etcdctlEnv() })).stdout;
+  // Snapshots have no timeout unless one is given.
+  const timeouts = words.includes('snapshot') ? [] : etcdctlTimeouts();
+  return (await promisify(execFile)('etcdctl', [...timeouts, ...words], { env: etcdctlEnv() })).stdout;
 }
 
 /**

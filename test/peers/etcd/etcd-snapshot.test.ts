@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nodeFiles } from '../../../bin/adapters/files/node-files.ts';
 import { readEtcdSnapshot } from '../../../cluster/index.ts';
-import { etcdctlEnv, type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
+import { etcdctlEnv, etcdctlTimeouts, type RealMember, startEtcd, stopEtcd } from '../../interop/etcd/real-etcd.ts';
 import { buildEtcd, buildEtcdutl } from './build-etcd.ts';
 
 let directory: string;
@@ -53,7 +53,7 @@ it('reads an etcd 3.6 snapshot as etcdutl does: branch pages, overflow pages and
 
 /** etcdctl reads the conditions, the success requests and the failure requests. A blank line ends each list. */
 async function transact(requests: readonly string[]): Promise<void> {
-  const child = spawn('etcdctl', ['--endpoints', etcd.endpoint, 'txn'], {
+  const child = spawn('etcdctl', [...etcdctlTimeouts(), '--endpoints', etcd.endpoint, 'txn'], {
     env: etcdctlEnv(),
     stdio: ['pipe', 'ignore', 'inherit'],
   });
