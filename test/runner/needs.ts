@@ -26,6 +26,7 @@ export function dhcpPeers(): Need[] {
     binary('dhcrelay', 'isc-dhcp-relay'),
     binary('dnsmasq', 'dnsmasq-base'),
     binary('nft', 'nftables'),
+    binary('sysctl', 'procps'),
     binary('kea-dhcp4', 'kea-dhcp4-server'),
     binary('tshark', 'tshark'),
     binary('apt-get', 'a Debian, for its isc-dhcp-server'),
