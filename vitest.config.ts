@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { hangLimit } from './test/runner/hang-limit.ts';
+import { LongestFirstSequencer } from './test/runner/longest-first-sequencer.ts';
 
 /** `npm run test:kills` repeats an operation hundreds of times in one test. */
 const testLimit = process.env['RACKWRIGHT_EVERY_RECORD'] === '1' ? 30 * hangLimit : 3 * hangLimit;
@@ -20,6 +21,7 @@ const suite = (name: string, include: string[], testTimeout = testLimit) => ({
     setupFiles: [
       'test/runner/stretch-timeouts.ts',
       ...(sharesModules(name) ? ['test/fakes/reset-timeouts.ts', 'test/fakes/forget-filled-values.ts'] : []),
+      ...(name === 'sim' ? ['test/runner/measure-cpu.ts'] : []),
     ],
     isolate: !sharesModules(name),
   },
@@ -35,6 +37,7 @@ const onRacks = (project: ReturnType<typeof suite>) => ({
 export default defineConfig({
   test: {
     retry: 0,
+    sequence: { sequencer: LongestFirstSequencer },
     projects: [
       suite(
         'unit',

@@ -21,7 +21,7 @@ if (plan.files.length > 0) outcomes.push(await runCheck(buildTestPrograms));
 if (plan.hasUnit) await runSuite(unitSuite, []);
 
 const isolation = plan.files.length > 0 ? isolationWrapper() : undefined;
-// Without a network namespace the lanes would share loopback addresses, so they take turns.
+// Without a network namespace `sim` would share loopback addresses with other suites, so the lanes take turns.
 if (isolation === undefined) for (const lane of lanes) await runLane(lane);
 else await Promise.all(lanes.map(runLane));
 

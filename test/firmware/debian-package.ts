@@ -1,4 +1,4 @@
-import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runCommand } from './run-command.ts';
 
@@ -15,14 +15,16 @@ export async function debianPackage(name: string, architecture: Architecture): P
   const folder = join(cache, architecture, name);
   if ((await namesIn(folder)).length > 0) return folder;
   const env = await aptFor(architecture);
-  const work = join(cache, architecture, `${name}.unpacking`);
-  await rm(work, { recursive: true, force: true });
-  await mkdir(join(work, 'content'), { recursive: true });
+  await mkdir(join(cache, architecture), { recursive: true });
+  const work = await mkdtemp(`${folder}.unpacking-`);
   await runCommand('apt-get', ['download', name], work, env);
   const archive = (await readdir(work)).find((one) => one.endsWith('.deb'));
   if (archive === undefined) throw new Error(`apt-get download ${name} left no package`);
   await runCommand('dpkg-deb', ['--extract', archive, 'content'], work);
-  await rename(join(work, 'content'), folder);
+  await rename(join(work, 'content'), folder).catch((thrown: unknown) => {
+    // A suite that runs at the same time has cached it first.
+    if ((thrown as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw thrown;
+  });
   await rm(work, { recursive: true });
   return folder;
 }

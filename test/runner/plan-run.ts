@@ -4,8 +4,8 @@ import { estimateSeconds, type Selection, selectTests, type TestFile } from './s
 import { acceptanceSuite, suites } from './suites.ts';
 import { listTestFiles } from './test-files.ts';
 
-/** For the two lanes. Setup, static checks and unit tests come first, and the rest of 30 minutes is for slower machines. */
-const ciBudgetSeconds = 12 * 60;
+/** For the lanes. Setup, static checks and unit tests take 8 minutes more, and the rest of 30 is for slower machines. */
+const ciBudgetSeconds = 14 * 60;
 
 /** What plain `npm test` runs besides the static checks and the unit tests. */
 const everydayFile = 'test/sim/install/example-rack.test.ts';

@@ -19,6 +19,10 @@ interface FileReport {
   readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
 }
 
+const reporters = ['default', 'json', './test/runner/duration-reporter.ts', './test/runner/failure-reporter.ts'].map(
+  (one) => `--reporter=${one}`,
+);
+
 /** Runs the given files of a suite, or all of them. With `CI=true` a skipped test fails, because it proves nothing. */
 export async function runVitest(
   { name, workers }: Suite,
@@ -28,7 +32,6 @@ export async function runVitest(
   const folder = mkdtempSync(join(tmpdir(), 'rackwright-test-'));
   const [reportPath, durationsPath] = [join(folder, 'report.json'), join(folder, 'durations.json')];
   try {
-    const reporters = ['default', 'json', './test/runner/duration-reporter.ts'].map((one) => `--reporter=${one}`);
     const options = ['--project', name, `--maxWorkers=${workers}`, `--outputFile.json=${reportPath}`, ...reporters];
     const code = await runTool(['vitest', 'run', ...options, ...files], {
       wrapper: [...wrapper, 'env', `RACKWRIGHT_TEST_DURATIONS=${durationsPath}`],

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { affectedTests } from './affected-tests.ts';
 import { planRun } from './plan-run.ts';
 import { estimateSeconds, safetySet, selectTests } from './select-tests.ts';
-import { listTestFiles } from './test-files.ts';
+import { listTestFiles, longestFirst } from './test-files.ts';
 
 const real = listTestFiles();
 const paths = real.map(({ path }) => path);
@@ -13,10 +13,10 @@ const select = (seed: string, changedPaths: string[] = [], budgetSeconds = 720) 
 const pathsOf = (entries: readonly { file: { path: string } }[]) => entries.map(({ file }) => file.path);
 
 describe('selectTests', () => {
-  it('runs the safety set even without a budget, and defers everything else', () => {
+  it('runs the safety set and one more file even without a budget, and defers everything else', () => {
     const { selected, deferred } = select('a', [], 0);
-    expect(pathsOf(selected).toSorted()).toEqual(safetySet.toSorted());
-    expect(deferred).toHaveLength(files.length - safetySet.length);
+    expect(pathsOf(selected.slice(0, -1)).toSorted()).toEqual(safetySet.toSorted());
+    expect(deferred).toHaveLength(files.length - safetySet.length - 1);
   });
 
   it('fills the budget without exceeding it', () => {
@@ -50,11 +50,17 @@ describe('selectTests', () => {
 });
 
 describe('estimateSeconds', () => {
-  it('adds up a lane, counts a shared build once, and takes the slower lane', () => {
-    const host = { name: 'peers', lane: 'host', workers: 2 } as const;
-    const file = { path: '', suite: host, seconds: 10, builds: { flux: 100 } };
-    const simulated = { ...file, suite: { name: 'sim', lane: 'simulated', workers: 2 } as const, builds: {} };
-    expect(estimateSeconds([file, file, { ...file, seconds: 30 }, simulated])).toBe(100 + 10 + 30);
+  const host = { name: 'peers', lane: 'host', workers: 2, cores: 0.5 } as const;
+  const file = { path: '', suite: host, seconds: 10, builds: { flux: 100 } };
+  const simulated = { ...file, suite: { ...host, name: 'sim', lane: 'simulated' } as const, builds: {} };
+
+  it('starts the longest file first, counts a shared build once, and takes the slowest lane', () => {
+    expect(estimateSeconds([file, file, { ...file, seconds: 30 }, simulated])).toBe(100 + 30);
+  });
+
+  it('takes the CPU time when the lanes need more than two cores', () => {
+    const busy = [file, simulated].map((one) => ({ ...one, seconds: 300, suite: { ...one.suite, cores: 2 } }));
+    expect(estimateSeconds(busy)).toBe(100 + 600);
   });
 });
 
@@ -86,6 +92,17 @@ describe('the recorded durations', () => {
     const recorded = JSON.parse(readFileSync('test/durations.json', 'utf8')) as Record<string, object>;
     const named = Object.values(recorded).flatMap((seconds) => Object.keys(seconds));
     expect(named.filter((path) => !existsSync(path))).toEqual([]);
+  });
+
+  it('let the safety set and any other file end within 30 minutes, after 8 for setup and unit tests', () => {
+    const safe = real.filter(({ path }) => safetySet.includes(path));
+    const tooLong = real.filter((file) => estimateSeconds([...new Set([...safe, file])]) > 22 * 60);
+    expect(tooLong.map(({ path }) => path)).toEqual([]);
+  });
+
+  it('put the longest file first', () => {
+    const sorted = longestFirst(real, ({ path }) => path).map(({ seconds }) => seconds);
+    expect(sorted).toEqual(real.map(({ seconds }) => seconds).toSorted((a, b) => b - a));
   });
 
   it('charge a build to the files that import its module indirectly', () => {

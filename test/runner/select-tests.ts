@@ -13,7 +13,7 @@ export const safetySet: readonly string[] = [
 
 export interface TestFile {
   readonly path: string;
-  readonly suite: Pick<Suite, 'name' | 'lane' | 'workers'>;
+  readonly suite: Pick<Suite, 'name' | 'lane' | 'workers' | 'cores'>;
   /** Its recorded duration. */
   readonly seconds: number;
   /** The programs that a new machine has to build for it, with the seconds that each build takes. */
@@ -38,7 +38,8 @@ export interface SelectionRequest {
 
 /**
  * Selects the files of a CI run: the safety set, then the files that the changed paths call for, then a sample of the
- * rest, each as long as the estimate stays within the budget. The same request always gives the same selection.
+ * rest, each as long as the estimate stays within the budget. The first file after the safety set runs in any case, so
+ * that a very costly one gets its turn. The same request always gives the same selection.
  */
 export function selectTests({ files, changedPaths, seed, budgetSeconds }: SelectionRequest): Selection {
   const missing = safetySet.filter((path) => !files.some((file) => file.path === path));
@@ -59,30 +60,44 @@ export function selectTests({ files, changedPaths, seed, budgetSeconds }: Select
   const deferred: Selection['deferred'][number][] = [];
   for (const reason of ['safety', 'changed', 'sample'] as const)
     for (const file of shuffled.filter((one) => reasonFor(one) === reason)) {
-      const lane = [...selected.map((one) => one.file), file].filter(({ suite }) => suite.lane === file.suite.lane);
-      const fits = reason === 'safety' || estimateSeconds(lane) <= budgetSeconds;
+      const fits =
+        selected.length <= safetySet.length ||
+        estimateSeconds([...selected.map((one) => one.file), file]) <= budgetSeconds;
       (fits ? selected : deferred).push({ file, reason });
     }
   return { selected, deferred };
 }
 
-/** Estimates how long the files take on a new machine: the time of the slower lane, with each build counted once. */
+/** The cores of the machine that the estimates are for. A build keeps all of them busy. */
+const machineCores = 2;
+
+/**
+ * Estimates how long the files take on a new machine: the time of the slowest lane, or the time that the cores need for
+ * the work of all lanes if that is longer.
+ */
 export function estimateSeconds(files: readonly TestFile[]): number {
   const perLane = Map.groupBy(files, ({ suite }) => suite.lane)
     .values()
     .map((lane) => {
-      const builds = new Map(lane.flatMap((file) => Object.entries(file.builds)));
       const perSuite = Map.groupBy(lane, ({ suite }) => suite.name).values();
-      return sum(builds.values()) + sum(perSuite.map(suiteSeconds));
+      return buildSeconds(lane) + sum(perSuite.map(suiteSeconds));
     });
-  return Math.max(0, ...perLane);
+  const cpuSeconds = sum(files.map(({ seconds, suite }) => seconds * suite.cores));
+  return Math.max(buildSeconds(files) + cpuSeconds / machineCores, ...perLane);
 }
 
-/** In the worst order the longest file starts last, when the workers have shared out all others. */
+/** Counts a build that several files need once. */
+const buildSeconds = (files: readonly TestFile[]): number =>
+  sum(new Map(files.flatMap(({ builds }) => Object.entries(builds))).values());
+
+/** The longest file starts first, and each further one goes to the worker that is free first. */
 function suiteSeconds(files: readonly TestFile[]): number {
-  const longest = Math.max(...files.map(({ seconds }) => seconds));
-  const workers = files[0]?.suite.workers ?? 1;
-  return (sum(files.map(({ seconds }) => seconds)) - longest) / workers + longest;
+  const busyUntil = Array.from({ length: files[0]?.suite.workers ?? 1 }, () => 0);
+  for (const { seconds } of files.toSorted((a, b) => b.seconds - a.seconds)) {
+    const free = Math.min(...busyUntil);
+    busyUntil[busyUntil.indexOf(free)] = free + seconds;
+  }
+  return Math.max(...busyUntil);
 }
 
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((total, one) => total + one, 0);

@@ -1,10 +1,12 @@
 import { binary, bmcSimulators, dhcpPeers, file, type Need, pythonModule, root, signers } from './needs.ts';
 
 /**
- * Suites of one lane run one after another, and the two lanes run side by side. `host` suites run real programs in real
- * time. `simulated` suites run in simulated time, which waits for a busy CPU, so they take whatever the others leave.
+ * Suites of one lane run one after another, and the lanes run side by side.
+ * - `host` suites run real programs in real time. Those that mostly wait come first.
+ * - `batch` suites keep one core busy meanwhile. They share no fixed address or port with the `host` suites.
+ * - `simulated` suites run in simulated time, which waits for a busy CPU, so they take whatever the others leave.
  */
-export const lanes = ['host', 'simulated'] as const;
+export const lanes = ['host', 'batch', 'simulated'] as const;
 
 /** A project of vitest.config.ts with its files in `test/NAME`. */
 export interface Suite {
@@ -13,6 +15,8 @@ export interface Suite {
   readonly lane: (typeof lanes)[number];
   /** How many of its files run at a time. */
   readonly workers: number;
+  /** An estimate of the cores that one of its files keeps busy on average. */
+  readonly cores: number;
   readonly needs: readonly Need[];
 }
 
@@ -22,6 +26,7 @@ export const unitSuite: Suite = {
   proves: 'each module, beside its source',
   lane: 'host',
   workers: 2,
+  cores: 1,
   needs: [],
 };
 
@@ -31,6 +36,7 @@ export const acceptanceSuite: Suite = {
   proves: 'install, upgrade and recovery of a real Talos in QEMU',
   lane: 'host',
   workers: 1,
+  cores: 2,
   needs: [
     root,
     binary('qemu-system-x86_64', 'qemu-system-x86'),
@@ -50,6 +56,7 @@ export const suites: readonly Suite[] = [
     proves: 'third-party TFTP, HTTP and DHCP clients, relays and servers, BMC simulators and a real etcd',
     lane: 'host',
     workers: 1,
+    cores: 0.4,
     needs: [
       binary('curl', 'curl'),
       binary('tftp', 'tftp-hpa'),
@@ -79,6 +86,7 @@ export const suites: readonly Suite[] = [
     proves: 'the command in a real terminal, as root and as an ordinary user with systemd sockets',
     lane: 'host',
     workers: 1,
+    cores: 0.5,
     needs: [
       root,
       binary('tmux', 'tmux'),
@@ -90,8 +98,9 @@ export const suites: readonly Suite[] = [
   {
     name: 'packages',
     proves: 'the npm tarball, a git URL, the archive, the .deb and the images install and run outside the checkout',
-    lane: 'host',
+    lane: 'batch',
     workers: 1,
+    cores: 1,
     needs: [
       root,
       binary('git', 'git'),
@@ -105,8 +114,9 @@ export const suites: readonly Suite[] = [
   {
     name: 'kernel',
     proves: 'the node agent with real LVM, md, LUKS, SMART and DRBD in a QEMU guest',
-    lane: 'host',
+    lane: 'batch',
     workers: 1,
+    cores: 1,
     needs: [
       binary('qemu-system-x86_64', 'qemu-system-x86'),
       binary('busybox', 'busybox-static'),
@@ -121,6 +131,7 @@ export const suites: readonly Suite[] = [
     proves: 'a hostile host on the provisioning network or a second local user gets no secrets and does no harm',
     lane: 'host',
     workers: 1,
+    cores: 0.7,
     needs: [root, binary('ip', 'iproute2'), binary('setpriv', 'util-linux')],
   },
   {
@@ -128,6 +139,7 @@ export const suites: readonly Suite[] = [
     proves: 'real UEFI, BIOS and iPXE firmware boots from our server, beside three DHCP servers and through BMCs',
     lane: 'host',
     workers: 1,
+    cores: 1.5,
     needs: [
       root,
       binary('qemu-system-x86_64', 'qemu-system-x86'),
@@ -158,6 +170,7 @@ export const suites: readonly Suite[] = [
     proves: "Talos' own Go code, talosctl, a real Kubernetes control plane and Flux's controllers",
     lane: 'host',
     workers: 2,
+    cores: 0.6,
     needs: [
       binary('go', 'Go 1.26 (go.dev/dl), with a module proxy or a warm module cache'),
       pythonModule('jsonschema', 'python3-jsonschema'),
@@ -177,7 +190,8 @@ export const suites: readonly Suite[] = [
     name: 'sim',
     proves: 'the whole command against a simulated rack, with faults and SIGKILLs',
     lane: 'simulated',
-    workers: 2,
+    workers: 3,
+    cores: 0.5,
     needs: [],
   },
 ];

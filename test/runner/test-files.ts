@@ -35,6 +35,13 @@ export function listTestFiles(listed: readonly Suite[] = suites): readonly TestF
   );
 }
 
+/** Sorts files by recorded duration, the longest first. A file without one counts as long. */
+export function longestFirst<File>(all: readonly File[], pathOf: (file: File) => string): File[] {
+  const { files } = readDurations();
+  const secondsOf = (file: File) => files[pathOf(file)] ?? unrecordedSeconds;
+  return all.toSorted((a, b) => secondsOf(b) - secondsOf(a));
+}
+
 /** Stores measured durations, and drops those of files that no longer exist. */
 export function recordDurations(measured: ReadonlyMap<string, number>): void {
   const { builds, files } = readDurations();
