@@ -21,3 +21,19 @@ it.each([
   });
   expect(JSON.stringify(calls).includes('Basic ')).toBe(isSent);
 });
+
+it.each([
+  ['https://files.lab/operator.yaml', 'digest'],
+  ['https://files.lab/plugin/download', 'digest'],
+  ['https://git.lab/project?ref=v1', 'why'],
+])('resolves the manifest %s to a %s', async (from, field) => {
+  const answer = async ({ url }: { readonly url: string }) => ({
+    url,
+    status: 200,
+    headers: {},
+    text: '',
+    body: Readable.from([Buffer.from('content')]),
+  });
+  const deps = { spec: rackWith({}), fetchHttp: answer, openHttp: answer };
+  expect(await resolveDigest({ kind: 'manifest', from }, deps, new AbortController().signal)).toHaveProperty(field);
+});

@@ -75,8 +75,9 @@ const inIndex: Resolve = async (from, deps, signal) => {
   return validDigest(digText(entry, 'digest')?.replace(/^(sha256:)?/, 'sha256:'));
 };
 
+/** A kustomize folder in git and a provider outside a mirror are not single files. */
 const ofFile: Resolve = async (from, deps, signal) =>
-  /\.ya?ml$/.test(from)
+  /^https?:/.test(from) && !from.includes('?ref=')
     ? { digest: digestOf(await read(from, deps, signal)) }
     : { why: 'its digest can only be resolved in a mirror' };
 
