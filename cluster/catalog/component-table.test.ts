@@ -23,7 +23,7 @@ const rowOf = (one: Component) => {
     name,
     what,
     source?.version ?? '',
-    source === undefined ? '' : one.kubernetes === undefined ? 'not stated' : formatRange(one.kubernetes),
+    source === undefined ? '' : formatRange(one.kubernetes ?? flux.kubernetes) + (one.kubernetes ? '' : '†'),
     one.endOfLife ?? '',
     source === undefined ? '' : ((source.digest ?? source.commit)?.slice(0, 12) ?? 'only by `pin`'),
     license,

@@ -17,7 +17,7 @@ export interface Component {
   readonly license?: string;
   /** Set if the upstream project is no longer maintained. */
   readonly upstream?: 'archived' | 'dormant' | 'retired';
-  /** The Kubernetes minor versions that upstream supports for this release. Absent if it states none. */
+  /** The Kubernetes minor versions that upstream supports for this release. If it states none, Flux's range applies. */
   readonly kubernetes?: KubernetesRange;
   /** The last day of upstream support for this release, as `YYYY-MM-DD`, if one is published. */
   readonly endOfLife?: string;

@@ -9,6 +9,7 @@ export const clickhouseOperator: Component = {
   title: 'ClickHouse operator (Altinity)',
   purpose: 'operator for ClickHouse clusters',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.19' },
   chart: {
     repository: 'https://docs.altinity.com/clickhouse-operator',
     name: 'altinity-clickhouse-operator',

@@ -5,6 +5,7 @@ export const etcdOperator: Component = {
   title: 'etcd operator',
   purpose: 'runs an etcd for each tenant cluster',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.29' },
   chart: { repository: 'oci://ghcr.io/cozystack/charts', name: 'etcd-operator', version: '0.5.4' },
   namespace: { name: 'etcd-operator' },
   // It uses about 250Mi, and the chart's limit is 128Mi.

@@ -5,6 +5,7 @@ export const gatewayApi: Component = {
   title: 'Gateway API',
   purpose: 'CRDs for exposing Services outside the cluster, implemented by Cilium',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.31' },
   manifest: {
     url: 'https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.5.1/experimental-install.yaml',
     version: 'v1.5.1',

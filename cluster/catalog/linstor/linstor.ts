@@ -12,6 +12,7 @@ export const linstor: Component = {
   title: 'LINSTOR and DRBD (Piraeus)',
   purpose: 'volumes replicated across nodes',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.20' },
   chart: { repository: 'oci://ghcr.io/piraeusdatastore/piraeus-operator', name: 'piraeus', version: '2.10.2' },
   namespace: { name: namespace, privileged: true },
   values: () => ({

@@ -7,6 +7,7 @@ export const localLvm: Component = {
   title: 'OpenEBS Local PV LVM',
   purpose: 'node-local volumes in LVM pools, without LINSTOR',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.23' },
   // From 1.8 on it deletes a thin pool with its last volume, and recreates it small and unmirrored.
   chart: {
     repository: 'https://openebs.github.io/lvm-localpv',

@@ -7,6 +7,7 @@ export const localZfs: Component = {
   title: 'OpenEBS Local PV ZFS',
   purpose: 'node-local volumes in ZFS pools, without LINSTOR',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.23' },
   chart: {
     repository: 'https://openebs.github.io/zfs-localpv',
     name: 'zfs-localpv',

@@ -12,6 +12,7 @@ export const loki: Component = {
   title: 'Loki',
   purpose: 'stores pod logs for 14 days',
   license: 'AGPL-3.0-only',
+  kubernetes: { min: '1.25' },
   chart: {
     repository: 'oci://ghcr.io/grafana-community/helm-charts',
     name: 'loki',

@@ -5,6 +5,7 @@ export const rabbitmqOperator: Component = {
   title: 'RabbitMQ operator',
   purpose: 'operator for RabbitMQ clusters',
   license: 'MPL-2.0',
+  kubernetes: { min: '1.19' },
   manifest: {
     url: 'https://github.com/rabbitmq/cluster-operator/releases/download/v2.22.3/cluster-operator.yml',
     version: '2.22.3',

@@ -5,6 +5,7 @@ export const verticalPodAutoscaler: Component = {
   title: 'Vertical Pod Autoscaler',
   purpose: 'adjusts pod requests to actual usage',
   license: 'Apache-2.0',
+  kubernetes: { min: '1.24' },
   chart: {
     repository: 'https://cowboysysop.github.io/charts',
     name: 'vertical-pod-autoscaler',
