@@ -39,14 +39,18 @@ grep -xF "$SNAPSHOT" "$WORK/complete" >"$WORK/selected" || { echo "no complete b
 `,
 );
 
+/** After an error the client prints the statement, and the job's log is open to users who cannot read Secrets. */
+const hideSecretKey = `while IFS= read -r line || [ -n "$line" ]; do printf '%s\\n' "\${line//"$AWS_SECRET_ACCESS_KEY"/[HIDDEN]}"; done`;
+
 /** ClickHouse's own BACKUP and RESTORE, with a folder per backup. It cannot delete one, so rclone does. */
 export function clickhouseBackup(name: string, image: string, secret: string): BackupMethod {
   const statement = (verb: string, direction: string, folder: string): JobStep => ({
     name: verb.toLowerCase(),
     image,
     shell: 'bash',
-    script: `folder=$(${folder})
-clickhouse-client --host "$DATABASE_HOST" --user app --receive_timeout 86400 <<SQL
+    script: `set -o pipefail
+folder=$(${folder})
+clickhouse-client --host "$DATABASE_HOST" --user app --receive_timeout 86400 2>&1 <<SQL | ${hideSecretKey}
 ${verb} ALL EXCEPT DATABASES system, information_schema, INFORMATION_SCHEMA ON CLUSTER main
 ${direction} S3('$ENDPOINT/$BUCKET/$SOURCE/$folder', '$AWS_ACCESS_KEY_ID', '$AWS_SECRET_ACCESS_KEY')
 SQL

@@ -256,4 +256,13 @@ describe('backup jobs, with real Restic, rclone and SeaweedFS, and stubs for the
     expect(await runner.run(restore, client)).toContain("/clickhouse-prod/4', ");
     await expect(runner.run(restore, client, { SNAPSHOT: '5' })).rejects.toThrow('no complete backup 5');
   });
+
+  it('of ClickHouse fail with their statement, and keep the secret key out of their log', async () => {
+    const { backup } = await jobsOf('clickhouse');
+    await expect(runner.run(backup, { 'clickhouse-client': 'cat >&2; exit 3' })).rejects.toMatchObject({
+      code: 3,
+      stdout: expect.stringContaining("'operator', '[HIDDEN]')") as unknown,
+      stderr: '',
+    });
+  });
 });
