@@ -12,7 +12,7 @@ export type FollowConsole = (
   signal: AbortSignal,
 ) => Promise<void>;
 
-/** The virtual CD drive of a BMC. An image is recognised by the file name that its URL ends in. */
+/** The virtual CD drive of a BMC. An image is recognised by the end of its URL: a file name, or the end of one. */
 export interface VirtualMedia {
   isInserted(fileName: string, signal: AbortSignal): Promise<boolean>;
   /** Some BMCs finish this later; `isInserted` confirms it. Another image is ejected only if `mayReplace` is set. */

@@ -33,6 +33,9 @@ export interface MediaServerOptions {
   readonly random: Random;
 }
 
+/** Ends every ISO name, so that a run can eject what a run on another computer attached. */
+export const isoSuffix = '-rackwright.iso';
+
 const defaultPort = 8081;
 
 const isoMissing = defineFault<{ path: string }>('rack/iso-missing', {
@@ -83,7 +86,7 @@ export function mediaServer(options: MediaServerOptions): MediaServer {
     const token = createHmac('sha256', await once(texts, 'key', readKey))
       .update(name)
       .digest('hex');
-    return `talos-${token.slice(0, 24)}.iso`;
+    return `${token.slice(0, 24)}${isoSuffix}`;
   };
   // A boot makes thousands of range requests, so only failures become events.
   const emit: Emit = (event) => {

@@ -3,6 +3,7 @@ import type { MachineSpec } from '../../core/rack-spec/rack-spec.ts';
 import { usesVirtualMedia } from '../../core/rack-spec/virtual-media.ts';
 import { type Millis, minutes } from '../../core/values/millis.ts';
 import type { MachinePower, VirtualMedia } from '../../pxe/index.ts';
+import { isoSuffix } from '../boots/media-server.ts';
 import { machineFinder } from '../machines/matching/find-machine.ts';
 import { resolveMachine } from '../machines/matching/resolve-machines.ts';
 import type { OpenRack } from '../run/open-rack.ts';
@@ -47,7 +48,8 @@ export function attachMediaStep(
     async check(_past, signal) {
       const url = await media.serve(entry);
       const isOff = (await power.status(signal)) === 'off';
-      const isInserted = await drive.isInserted(await media.fileNameOf(entry), signal);
+      const name = insertedAt === undefined ? isoSuffix : await media.fileNameOf(entry);
+      const isInserted = await drive.isInserted(name, signal);
       // A mount from an earlier run may have broken when its server stopped. It is renewed unless it may be in use.
       if (isInserted && (insertedAt !== undefined || !isOff))
         return isBootSet ? done : todo('the ISO is not the next boot device', { found: {} });
@@ -89,7 +91,7 @@ export function ejectMediaStep(
       const seen = resolveMachine(entry, spec, watch.rack());
       const responds = seen.kind === 'found' && seen.machine.talos !== undefined;
       // The BMC is not polled while the machine boots.
-      if (responds || !wasAttached) wasAttached = await drive.isInserted(await media.fileNameOf(entry), signal);
+      if (responds || !wasAttached) wasAttached = await drive.isInserted(isoSuffix, signal);
       if (!wasAttached) return done;
       if (!responds) {
         const { origin } = new URL(await media.serve(entry));
@@ -106,7 +108,7 @@ export function ejectMediaStep(
       return todo('the ISO is still attached');
     },
     async apply(_found, signal) {
-      await drive.eject(await media.fileNameOf(entry), signal);
+      await drive.eject(isoSuffix, signal);
       ejectedAt = ports.clock.monotonic();
     },
   };

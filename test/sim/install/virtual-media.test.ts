@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { isoSuffix } from '../../../rack/boots/media-server.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { bmcLogin, startTestRack } from '../harness/start-test-rack.ts';
@@ -63,4 +64,9 @@ it('installs a rack from virtual media across kills, and resets a node to the IS
   expect(cycled.events.flatMap((event) => (event.type === 'step.done' ? event.step : []))).toEqual(
     ['switch-off', 'attach-media', 'switch-on', 'eject-media'].map((step) => `${step}/node-1`),
   );
+
+  // A run on another computer attached it, under another file name.
+  testRack.rack.machine('node-1').drive.image = `http://127.0.0.1:1/other${isoSuffix}`;
+  expectExit(await testRack.up(flags), 0);
+  expect(attached()).toEqual([]);
 });
