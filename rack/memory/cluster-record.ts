@@ -5,6 +5,8 @@ import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 const recordShape = z.object({
   /** Absolute path of the rack file. */
   rackFile: z.string(),
+  /** Paths that were accepted before, such as other checkouts. */
+  earlierRackFiles: z.array(z.string()).default([]),
   api: z.string(),
   /** The VIP, the endpoint and the machines' addresses. */
   addresses: z.array(z.string()),
@@ -17,11 +19,20 @@ export type ClusterRecord = z.output<typeof recordShape>;
 
 export const clusterRecordPath = (stateDirectory: string): string => `${stateDirectory}/cluster.json`;
 
+const maxEarlierRackFiles = 8;
+
+const rackFilesOf = (record: ClusterRecord | undefined): readonly string[] =>
+  record === undefined ? [] : [record.rackFile, ...record.earlierRackFiles];
+
 export const clusterRecordOf = (
   { network: { vip, endpoint }, machines }: Pick<RackSpec, 'network' | 'machines'>,
   rackFile: string,
+  previous: ClusterRecord | undefined,
 ): ClusterRecord => ({
   rackFile,
+  earlierRackFiles: rackFilesOf(previous)
+    .filter((path) => path !== rackFile)
+    .slice(0, maxEarlierRackFiles),
   api: endpoint ?? vip ?? '',
   addresses: [vip ?? [], endpoint ?? [], machines.map(({ address }) => address)].flat(),
   hardware: machines.flatMap(({ mac, uuid }) => [mac ?? [], uuid?.toLowerCase() ?? []].flat()),
@@ -39,12 +50,26 @@ export async function readClusterRecord(
 }
 
 /**
- * Two of three must match: an address, a machine, and the path of the rack file. Sites often use the same addresses,
- * and machines move between racks, while one rack file can outlive all its addresses or all its machines.
+ * Sites often use the same addresses, a checkout can switch between sites, and machines move between racks. So no one
+ * match is enough: a machine must match, and either an address or the path of the rack file.
  */
-export function isSameCluster(known: ClusterRecord, now: ClusterRecord): boolean {
+export function isSameCluster(
+  known: ClusterRecord,
+  now: ClusterRecord,
+  {
+    wasMoved,
+    replacesMachines,
+  }: {
+    /** The recorded rack file no longer exists. */
+    readonly wasMoved: boolean;
+    readonly replacesMachines: boolean;
+  },
+): boolean {
   const overlap = (key: 'addresses' | 'hardware') => !new Set(known[key]).isDisjointFrom(new Set(now[key]));
+  const isKnownPath = rackFilesOf(known).includes(now.rackFile);
+  if (overlap('hardware')) return overlap('addresses') || isKnownPath;
   // Classes can select every machine, so that the rack file names none.
-  if (known.hardware.length === 0 || now.hardware.length === 0) return overlap('addresses');
-  return [overlap('addresses'), overlap('hardware'), known.rackFile === now.rackFile].filter(Boolean).length >= 2;
+  if (known.hardware.length === 0 || now.hardware.length === 0)
+    return overlap('addresses') && (isKnownPath || wasMoved);
+  return replacesMachines && overlap('addresses') && isKnownPath;
 }

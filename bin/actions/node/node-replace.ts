@@ -10,6 +10,12 @@ export const nodeReplace = (
   flags: NodeAddFlags & { readonly keepStorage?: boolean },
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
-    runReplace({ ...options, ...addOptionsFromFlags(flags, prompt), machine, keepsStorage: flags.keepStorage }, world),
+  runRackCommand(
+    { path, flags, command: typed, readOnly: flags.dryRun, replacesMachines: true },
+    world,
+    (options, prompt) =>
+      runReplace(
+        { ...options, ...addOptionsFromFlags(flags, prompt), machine, keepsStorage: flags.keepStorage },
+        world,
+      ),
   );

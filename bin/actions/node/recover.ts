@@ -9,9 +9,12 @@ export const recover = (
   flags: NodeAddFlags & { readonly case?: string; readonly offlineVolumes?: string },
   { world, typed }: Cli,
 ): Promise<ExitCode> =>
-  runRackCommand({ path, flags, command: typed, readOnly: flags.dryRun }, world, (options, prompt) =>
-    runRecover(
-      { ...options, ...addOptionsFromFlags(flags, prompt), kind: flags.case, offlineBecause: flags.offlineVolumes },
-      world,
-    ),
+  runRackCommand(
+    { path, flags, command: typed, readOnly: flags.dryRun, replacesMachines: true },
+    world,
+    (options, prompt) =>
+      runRecover(
+        { ...options, ...addOptionsFromFlags(flags, prompt), kind: flags.case, offlineBecause: flags.offlineVolumes },
+        world,
+      ),
   );

@@ -52,6 +52,15 @@ export const addSecretsCommand: AddCommand = (program, cli) => {
       const { rekey } = await import('../../actions/access/rekey.ts');
       end(await rekey(path, flags, world));
     });
+  secrets
+    .command('claim')
+    .description('Confirm that the stored secrets and backups belong to the cluster of this rack file')
+    .argument('[rack-file]', 'path to the rack file', defaultRackFile)
+    .option(...state)
+    .action(async (path: string, flags: SecretsFlags) => {
+      const { claimSecrets } = await import('../../actions/access/claim-secrets.ts');
+      end(await claimSecrets(path, flags, world));
+    });
   withPlanOptions(secrets.command('rotate'))
     .description('Rotate a CA of a running cluster; all certificates issued by the old CA stop working')
     .addArgument(new Argument('<authority>', 'CA to rotate').choices(['talos', 'kubernetes']))

@@ -49,6 +49,7 @@ export async function loadRack(
     readonly state?: string;
     readonly needsState?: false;
     readonly allowsMissingSecrets?: boolean;
+    readonly replacesMachines?: boolean;
   },
   {
     files,
@@ -72,7 +73,8 @@ export async function loadRack(
   const stateDirectory = resolve(workingDirectory, flags.state ?? stateDirectoryOf(rackFile.spec.name, env));
   if (flags.needsState !== false) {
     await ensureStateFormat(stateDirectory, files);
-    await ensureSameCluster(rackFile.spec, { rackFile: file, stateDirectory }, files);
+    const { replacesMachines } = flags;
+    await ensureSameCluster(rackFile.spec, { rackFile: file, stateDirectory, replacesMachines }, files);
   }
   const user = env['RACKWRIGHT_BMC_USER'];
   const password = env['RACKWRIGHT_BMC_PASSWORD'];

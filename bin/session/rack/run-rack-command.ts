@@ -56,6 +56,8 @@ export interface RackCommand {
   readonly isAgent?: true;
   /** With `--bundle`, the command adds `airGap` to a rack file that lacks it. */
   readonly addsAirGap?: true;
+  /** The rack file may name none of the machines that the state directory knows. */
+  readonly replacesMachines?: boolean;
   /** Metrics that outlive the command. */
   readonly metrics?: Metrics;
 }
@@ -68,7 +70,16 @@ export type ApprovalPrompt = (plan: PlanView, options: ConfirmOptions) => Promis
  * renderer, and maps Ctrl-C to graceful interrupts.
  */
 export async function runRackCommand(
-  { path: given, flags, command, readOnly, isAgent, addsAirGap, metrics = createMetrics() }: RackCommand,
+  {
+    path: given,
+    flags,
+    command,
+    readOnly,
+    isAgent,
+    addsAirGap,
+    replacesMachines = false,
+    metrics = createMetrics(),
+  }: RackCommand,
   world: World,
   run: (options: RackOptions, prompt: ApprovalPrompt) => Promise<ExitCode>,
 ): Promise<ExitCode> {
@@ -95,7 +106,7 @@ export async function runRackCommand(
   let path: string | LoadedRack = typeof given === 'string' ? given : '';
   try {
     if (typeof given !== 'string') path = await given();
-    const place = typeof path === 'string' ? await loadCluster(path, flags, world) : path;
+    const place = typeof path === 'string' ? await loadCluster(path, { ...flags, replacesMachines }, world) : path;
     const { stateDirectory, identityPath } = place;
     const { spec } = place.rackFile;
     checkNames(flags, spec, world);

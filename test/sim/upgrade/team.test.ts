@@ -102,5 +102,7 @@ it('a colleague with only the files in git follows, controls and finishes an upg
         .replaceAll(/\b[0-9a-f]{8}(?=-[0-9a-f]{4}-)/gi, '0e0e0e0e');
       await writeFile(join(testRack.folder, 'other.yaml'), other);
       expect((await testRack.run(['kubeconfig', 'other.yaml'], plain)).err).toContain('installer/other-cluster');
+      expectExit(await testRack.run(['secrets', 'claim', 'other.yaml'], plain), 0);
+      expectExit(await testRack.run(['kubeconfig', 'other.yaml'], plain), 0);
     },
   ));
