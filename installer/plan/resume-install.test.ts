@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { platformSettings } from '../../core/rack-spec/keys/platform.ts';
 import type { RackSpec } from '../../core/rack-spec/rack-spec.ts';
 import { seconds } from '../../core/values/millis.ts';
@@ -27,8 +27,14 @@ it.each([
 ])(
   'resumes an install of $names.length machines and $what $pause s after a crash at every journal record',
   async ({ names, pause, keys, object }) => {
-    using uninterrupted = new InstallableRack(names, keys);
+    const startRack = () => {
+      const rack = new InstallableRack(names, keys);
+      onTestFinished(() => rack.kubernetes.stop());
+      return rack;
+    };
+    const uninterrupted = startRack();
     expect(await uninterrupted.install()).toMatchObject({ failed: [], held: [] });
+    uninterrupted.kubernetes.stop();
     const objects = uninterrupted.kubernetes.objects();
     expect(objects).toContain(object);
     expect(uninterrupted.records).toEqual(
@@ -41,12 +47,13 @@ it.each([
     );
 
     for (let records = 1; records <= uninterrupted.records.length; records++) {
-      using rack = new InstallableRack(names, keys);
+      const rack = startRack();
       expect(await rack.install(records)).toBeUndefined();
       await rack.clock.sleep(seconds(pause));
       const { failed, held } = (await rack.install()) ?? {};
       const { length: applies } = rack.kubernetes.applies;
       await rack.install();
+      rack.kubernetes.stop();
       expect({
         records,
         failed,

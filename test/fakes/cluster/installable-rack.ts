@@ -58,7 +58,7 @@ const manifests = new WeakMap<object, Promise<readonly KubeObject[]>>();
 const fluxFiles = { readText: async (path: string) => readFileSync(path, 'utf8') };
 
 /** Blank in-process machines in virtual time, on which the install plan runs. They count every effect. */
-export class InstallableRack implements Disposable {
+export class InstallableRack {
   readonly clock = new VirtualClock();
   readonly files = new MemoryFiles();
   readonly spec: RackSpec;
@@ -82,10 +82,6 @@ export class InstallableRack implements Disposable {
     this.#manifest =
       manifests.get(keys) ?? readFluxManifest({ spec: this.spec, path: 'simulator/flux-install.yaml' }, fluxFiles);
     manifests.set(keys, this.#manifest);
-  }
-
-  [Symbol.dispose](): void {
-    this.kubernetes[Symbol.dispose]();
   }
 
   /**

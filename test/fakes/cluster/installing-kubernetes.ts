@@ -25,7 +25,7 @@ export const systemWorkloads: readonly KubeObject[] = [
 ];
 
 /** The simulator's Kubernetes objects and Flux controllers, in-process, for a cluster that is being installed. */
-export class InstallingKubernetes implements Disposable {
+export class InstallingKubernetes {
   /** Every apply, such as `Namespace flux-system`. */
   readonly applies: string[] = [];
   readonly #life = new AbortController();
@@ -93,7 +93,8 @@ export class InstallingKubernetes implements Disposable {
       .toSorted();
   }
 
-  [Symbol.dispose](): void {
+  /** Stops the controllers, which would otherwise keep the virtual clock running. */
+  stop(): void {
     this.#life.abort();
   }
 }
