@@ -16,11 +16,15 @@ export interface RealMember {
 
 export const etcdctlEnv = () => ({ ...process.env, ETCDCTL_API: '3' });
 
-/** The default timeouts of etcdctl, grown with the load. Tests of a lost member or quorum wait for them to expire. */
+/** The default timeouts of etcdctl, grown with the load. Tests of lost quorum wait for them to expire. */
 export const etcdctlTimeouts = (): readonly string[] => [
   `--dial-timeout=${Math.ceil(2 * loadFactor())}s`,
   `--command-timeout=${Math.ceil(5 * loadFactor())}s`,
 ];
+
+/** A member that has exited never answers, however busy the computer is. */
+const shortTimeout = ['--command-timeout=5s'];
+const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode === null && signalCode === null;
 
 export async function runEtcdctl(...words: readonly string[]): Promise<string> {
   // Snapshots have no timeout unless one is given.
@@ -66,7 +70,7 @@ export async function startEtcd(
     });
     return {
       ...{ name, endpoint: client, child },
-      etcdctl: (...words) => runEtcdctl('--endpoints', client, ...words),
+      etcdctl: (...words) => runEtcdctl('--endpoints', client, ...(isRunning(child) ? [] : shortTimeout), ...words),
     };
   });
   await Promise.all(members.map(({ child }) => readyToServe(child)));
@@ -74,8 +78,7 @@ export async function startEtcd(
 }
 
 export async function stopEtcd(members: readonly RealMember[]): Promise<void> {
-  for (const { child } of members)
-    if (child.exitCode === null && child.signalCode === null && child.kill('SIGKILL')) await once(child, 'exit');
+  for (const { child } of members) if (isRunning(child) && child.kill('SIGKILL')) await once(child, 'exit');
 }
 
 /** Resolves when etcd is ready. Keeps reading stderr, because etcd exits if the pipe closes. */
