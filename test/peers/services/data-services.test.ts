@@ -113,6 +113,10 @@ describe('users', () => {
   });
 });
 
+it('a MariaDB may take five minutes for its first start', async () => {
+  expect(specsOf(await render('mariadb', {}), 'MariaDB')).toMatchObject([{ startupProbe: { failureThreshold: 30 } }]);
+});
+
 it('NATS is exposed only through pods that were started with users', async () => {
   const labelsOf = (objects: readonly KubeObject[]) =>
     dig(of(objects, 'HelmRelease')[0], 'spec', 'values', 'podTemplate', 'merge', 'metadata', 'labels');
