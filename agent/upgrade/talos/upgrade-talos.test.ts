@@ -94,6 +94,23 @@ describe('a Talos upgrade', () => {
     ]);
   });
 
+  it('refuses the installer of another platform before the drain', async () => {
+    const { lab, talos } = await small();
+    lab.intercept = (_name, client) => ({
+      version: async () => ({ ...(await client.version()), platform: 'nocloud' }),
+    });
+    expect([await lab.upgrade(worker), talos.boot.written, lab.cordoned()]).toEqual([
+      'agent/installer-of-other-platform',
+      [],
+      [],
+    ]);
+    lab.rack.spec = {
+      ...lab.rack.spec,
+      talos: { version: 'v1.13.9', installer: `factory.talos.dev/nocloud-installer/${'a'.repeat(64)}` },
+    };
+    expect(await lab.upgrade(worker)).toBe('done');
+  });
+
   it('refuses an unsigned image for a machine with Secure Boot', async () => {
     const { lab, talos } = await small();
     const observe = talos.observe.bind(talos);

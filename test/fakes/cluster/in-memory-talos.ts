@@ -73,7 +73,7 @@ export class InMemoryTalos {
     return {
       ...base,
       readFile,
-      version: async () => ({ tag: this.#version }),
+      version: async () => ({ tag: this.#version, platform: 'metal' }),
       images: async () => names(),
       legacyImages: async () => names(),
       pullImage: pull,

@@ -4,6 +4,7 @@ import { minutes } from '../../../../core/values/millis.ts';
 import type { ClusterAccess } from '../../../../rack/access/cluster-access.ts';
 import type { FindMachine } from '../../../../rack/machines/matching/find-machine.ts';
 import { runsTarget, type UpgradeTarget } from '../../../../rack/machines/upgrade-target.ts';
+import { ensureSamePlatform } from '../release/ensure-same-platform.ts';
 import { hasLifecycleApi } from '../release/talos-version.ts';
 
 /**
@@ -33,9 +34,10 @@ export function prePullInstaller(
       if (observation.mode === 'maintenance') return blocked('is in maintenance mode and not part of the cluster');
       if (runsTarget(observation, target)) return done;
       const usesLegacyImageApi = !hasLifecycleApi(observation.version);
-      const images = await talos(entry, (client) =>
-        usesLegacyImageApi ? client.legacyImages('system', { signal }) : client.images('system', { signal }),
-      );
+      const images = await talos(entry, async (client) => {
+        await ensureSamePlatform({ name, image: target.image }, client, signal);
+        return usesLegacyImageApi ? client.legacyImages('system', { signal }) : client.images('system', { signal });
+      });
       if (images.some((image) => image.name === target.image)) return done;
       return todo(`not pulled yet: ${target.image}`, { found: { usesLegacyImageApi } });
     },
