@@ -1,15 +1,13 @@
 import type { Emit, Event } from '../../../core/event.ts';
 import type { FaultView } from '../../../core/fault.ts';
-import { type Gate, pass } from '../../../core/plan/gate.ts';
 import type { PlanView } from '../../../core/plan/plan-view.ts';
-import type { Plan, Step } from '../../../core/plan/step.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { parseWindow, type TimeWindow } from '../../../core/values/time-window.ts';
-import { disruptsMachine, gateMachineStart } from '../../../rack/control/gate-machine-start.ts';
-import type { OpenRack, RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
+import type { RackOptions, RackPorts } from '../../../rack/run/open-rack.ts';
 import { windowStepId } from '../../upgrade/rollout/maintenance-window.ts';
 import { runUpgrade } from '../../upgrade/run-upgrade.ts';
 import { upgradeParts } from '../../upgrade/upgrade-parts.ts';
+import { type RunControl, withSafePoints, type Yield } from './safe-points.ts';
 
 /** A loaded Rack resource, with the state and credentials of this replica. */
 export type AgentRack = Pick<
@@ -23,9 +21,6 @@ export type AgentRack = Pick<
   | 'bucketLogin'
   | 'writer'
 >;
-
-/** Why a run stopped at a safe point before it had finished. */
-export type Yield = 'window' | 'paused' | 'changed' | 'own-node' | 'aborted';
 
 export type UpgradeResult =
   | { readonly kind: 'finished' }
@@ -42,14 +37,7 @@ export interface UpgradeRequest {
   /** Aborts when this replica stops leading. */
   readonly signal: AbortSignal;
   /** Absent for a dry run. */
-  readonly run?: {
-    /** The node that this replica runs on, if another replica can take over for it. */
-    readonly ownNode: string | undefined;
-    readonly hasDesiredStateChanged: () => Promise<boolean>;
-    /** Called right before a retried step acts, so that one retry permits one attempt. */
-    readonly consumeRetry: (step: string) => Promise<void>;
-    readonly emit: Emit;
-  };
+  readonly run?: RunControl & { readonly emit: Emit };
 }
 
 export function windowOf({ rackFile }: Pick<AgentRack, 'rackFile'>): TimeWindow | undefined {
@@ -120,42 +108,4 @@ export async function agentUpgrade(
   if (lasting.length > 0) return { kind: 'failed', faults: lasting };
   if (yielded !== undefined) return { kind: 'yielded', reason: yielded };
   return { kind: 'postponed', reason: `${faults[0]?.title ?? 'The run was interrupted'}.` };
-}
-
-type SafePoints = NonNullable<UpgradeRequest['run']> & {
-  readonly retry: readonly string[];
-  readonly yieldFor: (reason: Yield) => void;
-};
-
-/** Adds the points at which the agent leaves a run. They change no step and relax no gate. */
-function withSafePoints(plan: Plan, { orders }: OpenRack, points: SafePoints): Plan {
-  const { ownNode, hasDesiredStateChanged, consumeRetry, retry, yieldFor } = points;
-  const yieldGate = (reasonOf: () => Promise<Yield | undefined>): Gate => ({
-    id: 'agent-continues',
-    title: 'The cluster agent has no reason to leave the run',
-    isFinal: true,
-    async check() {
-      const reason = await reasonOf();
-      if (reason === undefined) return pass;
-      yieldFor(reason);
-      return { kind: 'wait', reason: 'the cluster agent is leaving the run', isPatient: true };
-    },
-  });
-  const betweenMachines = yieldGate(async () => {
-    if ((await orders.now()).paused !== undefined) return 'paused';
-    return (await hasDesiredStateChanged()) ? 'changed' : undefined;
-  });
-  // Also for a machine in progress, which a new leader may find itself on.
-  const handOver = yieldGate(async () => 'own-node');
-  const amend = (step: Step): Step => ({
-    ...step,
-    ...(step.machine === ownNode && disruptsMachine(step) && { gates: [handOver, ...(step.gates ?? [])] }),
-    ...(retry.includes(step.id) && {
-      async apply(found, signal) {
-        await consumeRetry(step.id);
-        await step.apply?.(found, signal);
-      },
-    }),
-  });
-  return gateMachineStart(plan.map(amend), ({ isHarmless }) => (isHarmless ? [] : [betweenMachines])).steps;
 }

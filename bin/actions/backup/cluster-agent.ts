@@ -1,22 +1,15 @@
-import { join, resolve } from 'node:path';
-import { digestOf } from '../../../agent/daemon/in-cluster/plan-summary.ts';
+import { resolve } from 'node:path';
 import { readPodKubeconfig } from '../../../agent/daemon/in-cluster/pod-credentials.ts';
-import { type ClusterAgentOptions, runClusterAgent } from '../../../agent/daemon/in-cluster/run-cluster-agent.ts';
-import { agentApiVersion, rackwrightNamespace } from '../../../cluster/catalog/cluster-agent/names.ts';
-import { dig } from '../../../cluster/index.ts';
-import { defineFault, type ExitCode } from '../../../core/fault.ts';
-import type { JournalWriter } from '../../../core/journal/journal.ts';
+import { runClusterAgent } from '../../../agent/daemon/in-cluster/run-cluster-agent.ts';
+import { type ExitCode } from '../../../core/fault.ts';
 import type { Endpoint } from '../../../core/ports.ts';
-import { accessFilesOf } from '../../../rack/access/access-files.ts';
 import type { UseKube } from '../../../rack/access/cluster-access.ts';
 import { KubeClients } from '../../../rack/access/kube-clients.ts';
-import { rackFileFrom } from '../../../rack/file/desired-state.ts';
 import { createMetrics } from '../../../ui/index.ts';
 import { openEventOutput } from '../../session/printing/event-output.ts';
-import { loadCluster } from '../../session/rack/load-cluster.ts';
 import { serveMetrics } from '../../session/serve-metrics.ts';
 import type { World } from '../../session/world.ts';
-import { statusJobOf } from '../inspect/status.ts';
+import { rackResourceLoader } from './rack-resource-loader.ts';
 
 export interface ClusterAgentFlags {
   readonly node: string;
@@ -26,14 +19,6 @@ export interface ClusterAgentFlags {
   readonly metrics?: Endpoint;
   readonly output: 'text' | 'json';
 }
-
-const rackMissing = defineFault<{ name: string }>('bin/rack-resource-missing', {
-  kind: 'operator',
-  exitCode: 4,
-  title: ({ name }) => `Rack ${rackwrightNamespace}/${name} does not exist`,
-  state: () => 'The agent starts nothing.',
-  remedy: () => 'Apply the output of rackwright cluster-agent manifests, or wait for Flux to apply it.',
-});
 
 /** Runs one replica of the cluster agent until it is interrupted. */
 export async function clusterAgent(rack: string, flags: ClusterAgentFlags, host: World): Promise<ExitCode> {
@@ -58,7 +43,10 @@ export async function clusterAgent(rack: string, flags: ClusterAgentFlags, host:
     held.defer(() => listener?.close());
     const clients = new KubeClients();
     const kube: UseKube = async (use) => use(clients.get(await kubeconfig()));
-    const { world, load } = rackLoader({ rack, state, kube, kubeconfig, writer: lock.writer }, flags, host);
+    const { world, load } = rackResourceLoader(
+      { rack, state, kube, kubeconfig, talosconfig: flags.talosconfig, writer: lock.writer },
+      host,
+    );
     const beginTerm = () => {
       const own = createMetrics();
       own.setAgent({ isLeader: true });
@@ -77,61 +65,4 @@ export async function clusterAgent(rack: string, flags: ClusterAgentFlags, host:
   } finally {
     await held.disposeAsync();
   }
-}
-
-interface Pod {
-  readonly rack: string;
-  readonly state: string;
-  readonly kube: UseKube;
-  readonly kubeconfig: () => Promise<string>;
-  readonly writer: JournalWriter;
-}
-
-/**
- * Loads the Rack resource as the command line loads a rack file. In the returned world, that file, those that it refers
- * to and the kubeconfig beside it exist only in memory.
- */
-function rackLoader({ rack, state, kube, kubeconfig, writer }: Pod, { talosconfig }: ClusterAgentFlags, host: World) {
-  const directory = join(state, 'rack');
-  const path = join(directory, 'rack.yaml');
-  const kubeconfigPath = accessFilesOf({ name: rack }, directory).kubeconfig;
-  let contents = new Map<string, string>();
-  const world: World = {
-    ...host,
-    env: { ...host.env, SOPS_AGE_KEY_FILE: join(state, 'age.key') },
-    files: {
-      ...host.files,
-      readText: async (file) =>
-        file === kubeconfigPath ? kubeconfig() : (contents.get(file) ?? host.files.readText(file)),
-    },
-  };
-  const loadFrom = async (spec: Record<string, unknown>, digest: string) => {
-    const { text, files } = rackFileFrom(spec);
-    contents = new Map([
-      ...Object.entries(files).map(([name, one]) => [resolve(directory, name), one] as const),
-      [path, text],
-    ]);
-    const allowsMissingSecrets = dig(spec, 'clusterAgent', 'level') !== 'manage';
-    const place = await loadCluster(path, { state, talosconfig, allowsMissingSecrets }, world);
-    return { digest, place };
-  };
-  let last: Awaited<ReturnType<typeof loadFrom>> | undefined;
-  const load: ClusterAgentOptions['load'] = async () => {
-    const found = await kube((client) => client.get(agentApiVersion, 'Rack', rack, rackwrightNamespace));
-    if (found === undefined) throw rackMissing({ name: rack });
-    const digest = digestOf(found['spec']);
-    if (last?.digest !== digest) last = await loadFrom(found['spec'] as Record<string, unknown>, digest);
-    const { place } = last;
-    const job = statusJobOf(place, 'rack.yaml', {}, world);
-    // Without a Flux source, the platform's status would need access to every kind that it installs.
-    const spec = job.spec.flux?.source === undefined ? { ...job.spec, platform: undefined } : job.spec;
-    // Its own lock does not mean that an operation is running, and its token is no certificate to check.
-    const accessFiles = accessFilesOf(spec, state);
-    return {
-      digest,
-      rack: { ...place, writer },
-      job: { ...job, spec, accessFiles, kubeconfig, writerOf: async () => undefined },
-    };
-  };
-  return { world, load };
 }
