@@ -18,7 +18,7 @@ export interface ClusterAccess {
   readonly talos: <T>(entry: MachineSpec, use: (client: TalosClient) => Promise<T>) => Promise<T>;
   readonly etcdCluster: (entries: readonly MachineSpec[], signal: AbortSignal) => Promise<EtcdCluster>;
   readonly kube: UseKube;
-  /** For applying the Talos bootstrap manifests, where `kube` lacks the permission. */
+  /** For requests about any kind, such as the Talos bootstrap manifests, where `kube` lacks the permission. */
   readonly adminKube?: UseKube;
   /** Connects to the API server of one control plane, bypassing the VIP. */
   readonly kubeAt: <T>(entry: MachineSpec, use: (kube: KubeClient) => Promise<T>) => Promise<T>;

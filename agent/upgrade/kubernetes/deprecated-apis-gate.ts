@@ -23,7 +23,7 @@ const stillUsed = defineFault<{ to: string; uses: readonly string[] }>('agent/de
 export async function removedApisInUse(
   to: string,
   controlPlanes: readonly MachineSpec[],
-  cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
+  cluster: Pick<ClusterAccess, 'kube' | 'kubeAt' | 'adminKube'>,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   // Query every API server: each counts only its own requests since it started. An unreachable one reports nothing.
@@ -31,7 +31,7 @@ export async function removedApisInUse(
   const used = new Map<string, DeprecatedApi>();
   for (const api of [...metrics.values()].flatMap(parseDeprecatedApis))
     if (minorNumber(`v${api.removedIn}.0`) <= minorNumber(to)) used.set(`${api.apiVersion} ${api.resource}`, api);
-  return cluster.kube((client) =>
+  return (cluster.adminKube ?? cluster.kube)((client) =>
     Promise.all(
       [...used].map(async ([what, api]) => {
         const writers = await findWriters(api, client, signal);
@@ -48,7 +48,7 @@ export const deprecatedApisGate = (
   to: string,
   { deprecatedBecause: reason }: Pick<KubernetesPolicy, 'deprecatedBecause'>,
   controlPlanes: readonly MachineSpec[],
-  cluster: Pick<ClusterAccess, 'kube' | 'kubeAt'>,
+  cluster: Pick<ClusterAccess, 'kube' | 'kubeAt' | 'adminKube'>,
 ): Gate => ({
   id: 'deprecated-apis',
   title: 'No API that the new Kubernetes version removes is in use',

@@ -98,6 +98,17 @@ describe('clusterAgent in the rack file', () => {
     expect(needsEviction({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { nodeName: 'cp-1' } }, 'cp-1')).toBe(false);
   });
 
+  it('lets a replica start on a cordoned node and stay on a rebooting one, but not start on that', async () => {
+    const deployment = agentObjects(await load(agent('watch'))).workload.find(({ kind }) => kind === 'Deployment');
+    const tolerations = digList(deployment, 'spec', 'template', 'spec', 'tolerations');
+    expect(Object.fromEntries(tolerations.map((one) => [dig(one, 'key'), dig(one, 'effect')]))).toEqual({
+      'node-role.kubernetes.io/control-plane': 'NoSchedule',
+      'node.kubernetes.io/unschedulable': 'NoSchedule',
+      'node.kubernetes.io/not-ready': 'NoExecute',
+      'node.kubernetes.io/unreachable': 'NoExecute',
+    });
+  });
+
   it.each([
     ['clusterAgent', [agent('manage')]],
     ['clusterAgent.approval', [agent('watch, approval: automatic')]],

@@ -31,10 +31,14 @@ export const agentDeployment = (image: string, rack: string, replicas: number): 
         nodeSelector: { [controlPlane]: '' },
         tolerations: [
           { key: controlPlane, operator: 'Exists', effect: 'NoSchedule' },
-          // It must start on a node that it has cordoned itself, and stay on one that reboots.
-          ...['unschedulable', 'not-ready', 'unreachable'].map((key) => ({
+          // It must start on a node that it has cordoned itself.
+          { key: 'node.kubernetes.io/unschedulable', operator: 'Exists', effect: 'NoSchedule' },
+          // It stays on a node that reboots, but is not scheduled there: a kubelet that is shutting down rejects each
+          // new pod, and the ReplicaSet would create failed pods in a loop.
+          ...['not-ready', 'unreachable'].map((key) => ({
             key: `node.kubernetes.io/${key}`,
             operator: 'Exists',
+            effect: 'NoExecute',
           })),
         ],
         affinity: {
@@ -57,6 +61,9 @@ export const agentDeployment = (image: string, rack: string, replicas: number): 
             ],
             envFrom: [{ secretRef: { name: agentName, optional: true } }],
             ports: [{ name: 'metrics', containerPort: 9464 }],
+            // Stops the rollout of an image that does not start before it replaces the second replica.
+            readinessProbe: { tcpSocket: { port: 'metrics' } },
+            // No memory limit: the need grows with the rack, and a kill would interrupt an upgrade.
             resources: { requests: { cpu: '20m', memory: '256Mi' } },
             securityContext: {
               readOnlyRootFilesystem: true,

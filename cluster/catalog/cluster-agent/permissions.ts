@@ -14,21 +14,28 @@ const rule = (group: string, resources: readonly string[], verbs: readonly strin
 const toWatch = [
   rule('', ['nodes', 'services', 'persistentvolumes'], read),
   rule('', ['services/proxy'], ['get'], 'http:linstor-controller:3370'),
-  rule('storage.k8s.io', ['storageclasses', 'volumeattachments'], read),
+  // Without a Flux source, the status shows whether Flux itself runs.
+  rule('apps', ['deployments'], ['list']),
+  rule('storage.k8s.io', ['volumeattachments'], ['list']),
   rule('kustomize.toolkit.fluxcd.io', ['kustomizations'], read),
   rule('source.toolkit.fluxcd.io', ['gitrepositories', 'ocirepositories'], read),
 ];
 
-/** For drains and gates. The Talos bootstrap manifests are synced with a kubeconfig from Talos instead. */
+/** For drains and gates. Steps that may need any kind, such as syncing the bootstrap manifests, use a kubeconfig from Talos. */
 const toManage = [
   rule('', ['nodes'], ['patch']),
   rule('', ['pods', 'persistentvolumeclaims'], read),
   rule('', ['pods/eviction'], ['create']),
-  rule('apps', ['daemonsets', 'deployments'], read),
+  rule('apps', ['daemonsets'], ['get'], 'kube-proxy'),
   rule('policy', ['poddisruptionbudgets'], read),
   rule('helm.toolkit.fluxcd.io', ['helmreleases'], read),
   rule('ceph.rook.io', ['cephclusters'], read),
   rule('longhorn.io', ['volumes'], read),
+  rule('kubevirt.io', ['virtualmachineinstances'], ['get']),
+  // A drain deletes the only replica of these services, because their PodDisruptionBudgets never allow its eviction.
+  rule('databases.spotahome.com', ['redisfailovers'], ['get']),
+  rule('etcd-operator.cozystack.io', ['etcdclusters'], ['get']),
+  rule('', ['pods'], ['delete']),
 ];
 
 /** The agent's Kubernetes service account and what it may do. It can read no Secret, and cannot change its Rack. */

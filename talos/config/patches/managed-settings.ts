@@ -119,6 +119,15 @@ const managedSettings: readonly ManagedSetting[] = [
     contradicts: (after, before, { spec }) => spec.cluster.cni === 'none' && dropsAny(after, before),
   },
   {
+    what: 'KubePrism: the cluster agent (clusterAgent) reaches the API on its port 7445',
+    places: ['machine.features.kubePrism', 'KubePrismConfig:port'],
+    contradicts: (after, before, { spec, machine }) =>
+      spec.clusterAgent !== undefined &&
+      spec.cluster.cni !== 'none' &&
+      machine.role === 'controlplane' &&
+      dropsAny(after, before),
+  },
+  {
     what: 'the time servers (set by network.timeServers)',
     places: ['machine.time.servers', 'TimeSyncConfig:ntp.servers'],
     contradicts: (after, before, { documents }) =>

@@ -108,6 +108,16 @@ it("keeps the rack file's name servers when a patch adds search domains in the o
   expect(main).toMatchObject({ machine: { network: { nameservers: ['10.0.0.53'] } } });
 });
 
+it('keeps KubePrism for the cluster agent, also with the CNI of Talos', () => {
+  const patch = 'machine: {features: {kubePrism: {enabled: false}}}';
+  const cluster = { cni: 'flannel' } as const;
+  const rack = { clusterAgent: { image: 'registry.example/rackwright:1' } };
+  expect(refusals([patch], { cluster })).toEqual([]);
+  expect(refusals([patch], { cluster, rack })).toMatchObject([
+    { message: expect.stringContaining('clusterAgent') as string },
+  ]);
+});
+
 it('names network.timeServers if a patch replaces them', () => {
   const refused = refusals(['machine: {time: {servers: [b.example]}}'], { network: { timeServers: ['a.example'] } });
   expect(refused).toMatchObject([{ message: expect.stringContaining('network.timeServers') as string }]);
