@@ -14,7 +14,10 @@ export async function createKubeCredentials(given?: CertificateAndKey): Promise<
   const ports = { clock: nodeClock, random: nodeRandom };
   const authority = given ?? (await createCa({ kind: 'ecdsa-p256', organization: 'kubernetes' }, ports));
   const leaf = { authority, kind: 'ecdsa-p256', hours: 1 } as const;
-  const server = await createLeaf({ ...leaf, usage: 'server', addresses: ['127.0.0.1'] }, ports);
+  const server = await createLeaf(
+    { ...leaf, usage: 'server', commonName: 'localhost', addresses: ['127.0.0.1'] },
+    ports,
+  );
   const base64 = (text: string) => Buffer.from(text).toString('base64');
   return {
     authority,

@@ -19,7 +19,7 @@ const rules: readonly (readonly [source: RegExp, tests: RegExp])[] = [
   [/^agent\/(disruption|upgrade)\//, /^test\/(sim\/upgrade\/|peers\/kwok\/upgrade)/],
   [/^agent\/(recover|node)\//, /^test\/(sim\/recover\/|peers\/kwok\/restore|sim\/.*(reset|wipe))/],
   [/^agent\/(status|daemon)\//, /^test\/sim\/.*(status|agent|diff)/],
-  [/cluster-agent|^(agent\/daemon|rack\/shared)\//, /^test\/.*(cluster-agent|team)/],
+  [/cluster-agent|^(agent\/daemon|rack\/shared)\//, /^test\/.*(cluster-agent|agent-permissions|team)/],
   [/^bin\/adapters\/sockets\/http\//, /^test\/.*(backup-bucket|platform\/(pin|push))/],
   [/^rack\/file\//, /^test\/(peers\/sops|sim\/install\/site-examples)/],
   [/^(rack|talos)\/adopt\/|^talos\/config\/minimal\//, /^test\/peers\/adopt/],

@@ -178,6 +178,7 @@ export const suites: readonly Suite[] = [
       binary('git', 'git'),
       binary('docker-registry', 'docker-registry'),
       binary('setpriv', 'util-linux'),
+      binary('unshare', 'util-linux'),
       binary('haproxy', 'haproxy'),
       binary('nats-server', 'nats-server'),
       binary('promtool', 'prometheus'),

@@ -1,80 +1,40 @@
-import { once } from 'node:events';
-import { rename, rm, writeFile } from 'node:fs/promises';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { agentApiVersion, rackwrightNamespace } from '../../../cluster/catalog/cluster-agent/names.ts';
-import {
-  connectKube,
-  dig,
-  digList,
-  digText,
-  isCordoned,
-  type KubeClient,
-  type KubeObject,
-} from '../../../cluster/index.ts';
-import { type KubeTransport, openTransport } from '../../../cluster/kube/wire/kube-transport.ts';
+import { agentApiVersion, agentName, rackwrightNamespace } from '../../../cluster/catalog/cluster-agent/names.ts';
+import { dig, digList, isCordoned, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
 import type { StampedEvent } from '../../../core/event.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
-import { parseSecretsFile } from '../../../talos/index.ts';
-import { createKubeCredentials } from '../../fakes/kube-credentials.ts';
 import { hangLimit } from '../../runner/hang-limit.ts';
-import { annotate, applyManifests, enableAgent, startReplica, untilPhase } from '../../sim/harness/agent-replicas.ts';
+import {
+  annotate,
+  applyManifests,
+  type ReplicaOptions,
+  startReplica,
+  untilPhase,
+} from '../../sim/harness/agent-replicas.ts';
 import { expectExit } from '../../sim/harness/expect-exit.ts';
+import { statusKinds } from '../../sim/harness/read-status.ts';
 import { sampleIndex } from '../../sim/harness/sampling.ts';
 import { type CommandRun, startTestRack, type TestRack } from '../../sim/harness/start-test-rack.ts';
-import { buildControlPlane } from './build-control-plane.ts';
-import { startControlPlane } from './start-control-plane.ts';
+import { containerHost } from './agent/container-host.ts';
+import { issueTalosSecrets } from './agent/issue-talos-secrets.ts';
+import { type Container, type PodNode, preparePod } from './agent/prepare-pod.ts';
+import { startAgentCluster } from './agent/start-agent-cluster.ts';
+import type { ApiServer } from './agent/start-api-server.ts';
+import { startKubePrism } from './agent/start-kube-prism.ts';
 
 const size = { controlPlanes: 3, workers: 3 };
 const names = ['cp-1', 'cp-2', 'cp-3', 'node-1', 'node-2', 'node-3'];
 const plain = { isPlain: true } as const;
 const opened = new AsyncDisposableStack();
 let testRack: TestRack;
+let api: ApiServer;
 let kube: KubeClient;
-let transport: KubeTransport;
-let server: { readonly port: number; readonly authority: string };
 let rack: KubeObject;
+const pods: { readonly node: PodNode; readonly container: Container }[] = [];
 const events: StampedEvent[] = [];
-
-const post = (path: string, body: object) =>
-  transport.sendForJson({
-    method: 'POST',
-    path,
-    contentType: 'application/json',
-    body: JSON.stringify(body),
-    what: path,
-  });
-
-/** Replaces the pods' talosconfig, as Talos does. */
-async function issueTalosconfig(...roles: string[]): Promise<void> {
-  const flags = roles.flatMap((role) => ['--role', role]);
-  expectExit(await testRack.run(['talosconfig', ...flags, '--file', 'issued.talosconfig'], plain), 0);
-  await rename(join(testRack.folder, 'issued.talosconfig'), join(testRack.folder, 'pod.talosconfig'));
-}
-
-/** Creates the mirror pods of the simulated control planes, as their kubelets would. */
-async function copyStaticPods(): Promise<void> {
-  const simulated = connectKube((await testRack.file('demo.kubeconfig')).text);
-  const pods = await simulated.list('v1', 'Pod', 'kube-system');
-  await simulated.close();
-  for (const pod of pods.filter(({ metadata }) => /^kube-(apiserver|controller|scheduler)/.test(metadata.name))) {
-    const { name } = pod.metadata;
-    const path = '/api/v1/namespaces/kube-system/pods';
-    const containers = digList(pod, 'spec', 'containers').map((one) => ({ name: 'main', image: dig(one, 'image') }));
-    const metadata = { name, annotations: { ...pod.metadata.annotations, 'kubernetes.io/config.mirror': name } };
-    await post(path, {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata,
-      spec: { nodeName: dig(pod, 'spec', 'nodeName'), containers },
-    });
-    const body = JSON.stringify({ status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] } });
-    const contentType = 'application/merge-patch+json';
-    await transport.send({ method: 'PATCH', path: `${path}/${name}/status`, contentType, body, what: name });
-  }
-}
 
 beforeAll(async () => {
   testRack = await startTestRack({
@@ -84,70 +44,22 @@ beforeAll(async () => {
     changeFile: (text) => resizeRackFile(text, size).replace('v1.13.9', 'v1.13.8'),
   });
   opened.defer(() => testRack.close());
-  expectExit(await testRack.up(), 0);
-  expectExit(await testRack.run(['secrets', 'export', 'secrets.yaml'], plain), 0);
-  const credentials = await createKubeCredentials(
-    parseSecretsFile((await testRack.file('secrets.yaml')).text).kubernetesCa,
-  );
-  const controlPlane = await startControlPlane(await buildControlPlane(), credentials);
-  opened.defer(() => controlPlane.stop());
-  server = { port: controlPlane.port, authority: credentials.authority.crt };
-  const kubeconfig = await credentials.kubeconfig(server.port);
-  [kube, transport] = [connectKube(kubeconfig), openTransport(kubeconfig)];
-  opened.defer(() => Promise.all([kube.close(), transport.close()]).then(() => undefined));
-  await vi.waitFor(async () => expect(await kube.readyz()).toBe(true), { timeout: hangLimit, interval: 500 });
-  const status = { conditions: [{ type: 'Ready', status: 'True' }], nodeInfo: { kubeletVersion: 'v1.34.1' } };
-  for (const name of names) await post('/api/v1/nodes', { apiVersion: 'v1', kind: 'Node', metadata: { name }, status });
-  await copyStaticPods();
-  // The machines stay simulated, but from here on the agent and the command line reach the real Kubernetes.
-  await writeFile(join(testRack.folder, 'demo.kubeconfig'), kubeconfig);
-  await enableAgent(testRack, {});
-  await issueTalosconfig('os:admin');
+  api = await startAgentCluster(testRack, opened);
+  ({ kube } = api);
   rack = await applyManifests(testRack, kube);
+  await issueTalosSecrets(testRack, kube);
 });
 afterAll(() => opened.disposeAsync());
 
-/** Gives a replica the agent's service account, and a way to the API server that `cut` closes for a while. */
-async function connectReplica(node: string) {
-  const sockets = new Set<Socket>();
-  let isCut = false;
-  const proxy = createServer((client) => {
-    const upstream = connect(server.port, '127.0.0.1');
-    for (const socket of [client, upstream]) {
-      sockets.add(socket);
-      socket.on('error', () => undefined).on('close', () => sockets.delete(socket));
-      if (isCut) socket.destroy();
-    }
-    client.pipe(upstream).pipe(client);
-  }).listen(0, '127.0.0.1');
-  await once(proxy, 'listening');
-  opened.defer(() => void proxy.close());
-  const request = await post(`/api/v1/namespaces/${rackwrightNamespace}/serviceaccounts/rackwright-agent/token`, {
-    spec: {},
-  });
-  const cluster = {
-    server: `https://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
-    'certificate-authority-data': Buffer.from(server.authority).toString('base64'),
-  };
-  const config = {
-    clusters: [{ name: 'pod', cluster }],
-    users: [{ name: 'pod', user: { token: digText(request, 'status', 'token') } }],
-    contexts: [{ name: 'pod', context: { cluster: 'pod', user: 'pod' } }],
-    'current-context': 'pod',
-  };
-  await writeFile(
-    join(testRack.folder, `${node}.kubeconfig`),
-    JSON.stringify({ apiVersion: 'v1', kind: 'Config', ...config }),
-  );
-  return {
-    kubeconfig: `${node}.kubeconfig`,
-    cut: async () => {
-      isCut = true;
-      for (const socket of sockets) socket.destroy();
-      await testRack.clock.sleep(minutes(3));
-      isCut = false;
-    },
-  };
+/** Runs a pod of the agent's Deployment on a control plane. */
+async function startPod(name: string, address: string, onEvent: NonNullable<ReplicaOptions['onEvent']>): Promise<void> {
+  const node = { name, address, folder: join(testRack.folder, name) };
+  const deployment = await kube.get('apps/v1', 'Deployment', agentName, rackwrightNamespace);
+  const container = await preparePod(deployment!, node, api);
+  pods.push({ node, container });
+  const host = await containerHost(container, node);
+  const env = { PATH: '/usr/sbin:/usr/bin', HOME: '/root', ...container.env };
+  opened.defer(startReplica(testRack, { args: container.args, env, host, onEvent }));
 }
 
 const machines = async () =>
@@ -170,7 +82,7 @@ describe('the cluster agent on a real API server', () => {
     await expect(kube.change({ ...rack, spec })).rejects.toMatchObject({ code: 'kube/rejected' });
   });
 
-  it('upgrades 3 + 3 machines once each, while its leader is killed, partitioned, left without its Rack and aborted', async () => {
+  it('upgrades 3 + 3 machines once each, while its leader is paused, killed, partitioned, left without its Rack and aborted', async () => {
     // Counted in started and waiting steps of all replicas. Each machine has about six.
     const kills = new Set([
       3 + sampleIndex('first kill of the leader', 6),
@@ -182,31 +94,43 @@ describe('the cluster agent on a real API server', () => {
     let partition: Promise<void> | undefined;
     let deletion: Promise<void> | undefined;
     let abort: Promise<CommandRun> | undefined;
-    for (const node of ['cp-1', 'cp-2']) {
-      const { kubeconfig, cut } = await connectReplica(node);
-      const onEvent = (event: StampedEvent, kill: () => void) => {
+    let pause: Promise<CommandRun> | undefined;
+    for (const [node, address] of Object.entries({ 'cp-1': '127.142.0.11', 'cp-2': '127.142.0.12' })) {
+      const { cutUntil } = await startKubePrism(address, api.port, opened);
+      await startPod(node, address, (event, send) => {
         events.push(event);
         if (event.type !== 'step.started' && event.type !== 'step.waiting') return;
         if (event.machine === undefined || event.step.startsWith('fetch/')) return;
-        if (kills.has(++count)) kill();
+        if (kills.has(++count)) send('SIGKILL');
         if (event.type !== 'step.started') return;
         if (event.machine === node) ownNodeChanged.push(event.step);
         if (event.step.startsWith('upgrade/')) upgradesStarted.add(event.step);
-        if (upgradesStarted.size === 3) partition ??= cut();
+        if (upgradesStarted.size === 1) pause ??= testRack.run(['pause'], plain);
+        if (upgradesStarted.size === 3) partition ??= cutUntil(testRack.clock.sleep(minutes(3)));
         if (upgradesStarted.size === 4) deletion ??= kube.delete(agentApiVersion, 'Rack', 'demo', rackwrightNamespace);
         if (upgradesStarted.size === 5) abort ??= testRack.run(['abort'], plain);
-      };
-      opened.defer(startReplica(testRack, { node, kubeconfig, onEvent, talosconfig: 'pod.talosconfig' }));
+      });
     }
     const written = () => names.map((name) => testRack.rack.statistics().machines.get(name)?.upgrades.length);
     await untilPhase(kube, 'UpToDate');
     await untilMachinesRun('v1.13.8');
+    const scrapes = pods.map(async ({ node, container }) => {
+      const metrics = await (await fetch(`http://${node.address}:${container.probePort}/metrics`)).text();
+      return /^rackwright_agent_leader (\d)$/m.exec(metrics)?.[1];
+    });
+    expect(new Set(await Promise.all(scrapes))).toEqual(new Set(['0', '1']));
 
     await testRack.changeFile((text) => text.replace('v1.13.8', 'v1.13.9'));
     await applyManifests(testRack, kube);
     const plan = await untilPhase(kube, 'AwaitingApproval');
     expect([plan['machines'], written()]).toEqual([6, [0, 0, 0, 0, 0, 0]]);
     await annotate(kube, 'approve', String(plan['planHash']));
+
+    await untilPhase(kube, 'Running');
+    await untilPhase(kube, 'Waiting');
+    expectExit((await pause)!, 0);
+    expect([upgradesStarted.size, await statusKinds(testRack)]).toEqual([1, expect.arrayContaining(['runs-paused'])]);
+    expectExit(await testRack.run(['resume'], plain), 0);
 
     // Without its Rack, the agent finishes the machine in progress and starts no other.
     await untilPhase(kube, 'Blocked');
@@ -243,15 +167,19 @@ describe('the cluster agent on a real API server', () => {
   });
 
   it('monitors and backs up at level watch, without os:admin', async () => {
-    await testRack.changeFile(
-      (text) => `${text.replace('"level":"manage"', '"level":"watch"')}backups: { everyHours: 6 }\n`,
-    );
+    await testRack.changeFile((text) => text.replace('"level":"manage"', '"level":"watch"'));
     await applyManifests(testRack, kube);
     await untilPhase(kube, 'Watching');
-    await issueTalosconfig('os:reader', 'os:etcd:backup');
-    for (const node of ['cp-1', 'cp-2'])
-      await rm(join(testRack.folder, `pod-${node}/backups`), { recursive: true, force: true });
+    await issueTalosSecrets(testRack, kube);
+    for (const { node, container } of pods) {
+      await container.syncSecrets();
+      // As on a node where the agent has never run an upgrade.
+      for (const name of ['age.key', 'backups'])
+        await rm(join(node.folder, 'var/lib/rackwright', name), { recursive: true, force: true });
+    }
     events.length = 0;
+    await testRack.changeFile((text) => `${text}backups: { everyHours: 6 }\n`);
+    await applyManifests(testRack, kube);
     await kube.change({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'node-1' }, spec: { unschedulable: true } });
     const isBackup = (event: StampedEvent) => event.type === 'file.written' && event.path.endsWith('.db.age');
     await vi.waitFor(() => expect(events.some(isBackup)).toBe(true), { timeout: hangLimit, interval: 500 });

@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { nodeClock } from '../../../bin/adapters/host/node-clock.ts';
 import { nodeNetwork } from '../../../bin/adapters/host/node-network.ts';
 import { openHttp } from '../../../bin/adapters/sockets/http/open-http.ts';
+import {
+  agentApiVersion,
+  operationAnnotations,
+  rackwrightNamespace,
+} from '../../../cluster/catalog/cluster-agent/names.ts';
 import { metallb } from '../../../cluster/catalog/metallb/metallb.ts';
 import {
   diffPlatform,
@@ -12,8 +18,15 @@ import {
 import type { FluxSource, RackSpec } from '../../../core/rack-spec/rack-spec.ts';
 import { serveArtifact } from '../../../installer/artifact/serve-artifact.ts';
 import { platformArtifact, pushArtifact, pushServiceCharts } from '../../../installer/index.ts';
+import { issueControlRequest } from '../../../rack/control/control-requests.ts';
+import { loadRackFile } from '../../../rack/file/load-rack-file.ts';
+import { readSharedControl, syncControl } from '../../../rack/shared/shared-control.ts';
+import { stateStore } from '../../../rack/shared/state-store.ts';
+import { rackText } from '../../catalog/rack-text.ts';
 import { rackWith } from '../../catalog/rack-with.ts';
+import { MemoryFiles } from '../../fakes/memory-files.ts';
 import { mentions } from '../../fakes/mentions.ts';
+import { talosAccountDefinition } from '../../fakes/stub-definition.ts';
 import { buildFlux, type FluxPrograms } from '../flux-controllers/build-flux.ts';
 import type { HandOffRun } from '../flux-controllers/run-hand-off.ts';
 import { freePorts } from '../free-ports.ts';
@@ -194,5 +207,55 @@ describe.concurrent('the real Flux source, kustomize and helm controllers, with 
     expect(await client.get('v1', 'Namespace', 'haproxy')).toMatchObject({ status: { phase: 'Active' } });
     expect(await client.get(...helmRelease, 'metallb', 'flux-system')).not.toHaveProperty('spec.values.once');
     await expectOneManager(fixed, client);
+  });
+
+  it('install the cluster agent before its Rack, and revert the Rack but no pause, lock, retry or approval', async () => {
+    const { client, ...cluster } = await startEmptyCluster(programs, opened);
+    await Promise.all([cluster.giveNetwork(), client.apply(talosAccountDefinition)]);
+    const source = git('agent');
+    const commit = async (version: string) => {
+      const text = rackText({
+        talos: { version },
+        flux: { manifest: 'install.yaml', source },
+        platform: { profile: 'none' },
+        cluster: { cni: 'flannel' },
+        secrets: { recipients: [`age1${'q'.repeat(58)}`] },
+        clusterAgent: { image: 'registry.example/rackwright:1', level: 'manage' },
+      });
+      const { spec } = await loadRackFile({ file: 'rack.yaml', text, directory: '/git' }, new MemoryFiles());
+      await mirror.server.commit('agent', treeOf(spec));
+      return spec;
+    };
+    const installed = await commit('v1.13.8');
+    expect(await faultsOf(await cluster.up(installed))).toEqual([]);
+    await expectOneManager(installed, client);
+
+    const metadata = { name: 'lab', namespace: rackwrightNamespace };
+    const annotations = { [operationAnnotations.approve]: 'hash', [operationAnnotations.retry]: '1' };
+    await client.apply({ apiVersion: agentApiVersion, kind: 'Operation', metadata: { ...metadata, annotations } });
+    await client.change({
+      apiVersion: agentApiVersion,
+      kind: 'Rack',
+      metadata,
+      spec: { clusterAgent: { level: 'watch' } },
+    });
+    const [store, files] = [stateStore((use) => use(client)), new MemoryFiles()];
+    for (const request of [{ order: 'pause' }, { order: 'lock', machine: 'cp-1', reason: 'busy' }] as const)
+      await issueControlRequest('/', request, { files, clock: nodeClock });
+    await syncControl(store, { stateDirectory: '/' }, files);
+
+    const changed = await commit('v1.13.9');
+    await cluster.fetchNow(source);
+    await expect
+      .poll(() => client.get(agentApiVersion, 'Rack', 'lab', rackwrightNamespace), soon)
+      .toMatchObject({ spec: { talos: { version: 'v1.13.9' }, clusterAgent: { level: 'manage' } } });
+    await expectNotReady(changed, client);
+    expect(await client.get(agentApiVersion, 'Operation', 'lab', rackwrightNamespace)).toMatchObject({
+      metadata: { annotations },
+    });
+    expect(Object.values((await readSharedControl(store)).requests)).toMatchObject([
+      { order: 'pause' },
+      { order: 'lock' },
+    ]);
   });
 });

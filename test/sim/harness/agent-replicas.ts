@@ -3,8 +3,9 @@ import { agentApiVersion, rackwrightNamespace } from '../../../cluster/catalog/c
 import { dig, type KubeClient, type KubeObject } from '../../../cluster/index.ts';
 import { parseManifests } from '../../../cluster/kube/parse-manifests.ts';
 import type { StampedEvent } from '../../../core/event.ts';
+import { talosAccountDefinition } from '../../fakes/stub-definition.ts';
 import { expectExit } from './expect-exit.ts';
-import type { TestRack } from './start-test-rack.ts';
+import type { CommandHost, TestRack } from './start-test-rack.ts';
 
 /** Adds the cluster agent to the rack file. */
 export async function addAgentKey(testRack: TestRack, settings: object): Promise<void> {
@@ -22,12 +23,13 @@ export async function enableAgent(testRack: TestRack, settings: object): Promise
   expectExit(await testRack.run(['upgrade', '--only', 'config', '--yes']), 0);
 }
 
-/** Applies the output of `cluster-agent manifests` as Flux would, and returns the Rack. Talos' own kind is left out. */
+/** Applies the output of `cluster-agent manifests` as Flux would, and returns the Rack. */
 export async function applyManifests(testRack: TestRack, kube: KubeClient): Promise<KubeObject> {
   const { out } = await testRack.run(['cluster-agent', 'manifests'], { isPlain: true });
-  const objects = parseManifests(out, 'manifests').filter(({ apiVersion }) => !apiVersion.startsWith('talos.dev/'));
-  for (const object of objects) {
-    while (object.kind === 'Rack' && (await kube.listResource(agentApiVersion, 'racks')) === undefined)
+  const objects = parseManifests(out, 'manifests');
+  for (const object of [talosAccountDefinition, ...objects]) {
+    const isCustom = /^(talos|rackwright)\.dev\//.test(object.apiVersion);
+    while (isCustom && (await kube.listResource(object.apiVersion, `${object.kind.toLowerCase()}s`)) === undefined)
       await setTimeout(100);
     await kube.applyFor('kustomize-controller', object, { isForced: true });
   }
@@ -60,30 +62,31 @@ export async function untilPhase(kube: KubeClient, phase: string, from?: string)
 }
 
 export interface ReplicaOptions {
-  readonly node: string;
-  readonly kubeconfig: string;
-  readonly talosconfig?: string;
-  readonly flags?: readonly string[];
-  readonly onEvent?: (event: StampedEvent, kill: () => void) => void;
+  readonly args: readonly string[];
+  readonly host?: CommandHost;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly onEvent?: (event: StampedEvent, send: (signal: 'SIGKILL' | 'SIGTERM') => void) => void;
 }
 
-/** Runs a replica, and starts it again when it is killed, as the kubelet would. Returns a function that stops it. */
-export function startReplica(
-  testRack: TestRack,
-  { node, kubeconfig, talosconfig = 'demo.talosconfig', flags = [], onEvent }: ReplicaOptions,
-): () => Promise<void> {
+/** Runs a replica, and starts it again after a signal, as the kubelet would. Returns a function that stops it. */
+export function startReplica(testRack: TestRack, { args, onEvent, ...place }: ReplicaOptions): () => Promise<void> {
   const stopped = new AbortController();
-  const files = ['--kubeconfig', kubeconfig, '--talosconfig', talosconfig, '--state', `pod-${node}`];
   const supervise = async () => {
     while (!stopped.signal.aborted) {
-      const run = await testRack.run(['cluster-agent', 'run', 'demo', '--node', node, ...files, ...flags], {
+      let isTerminated = false as boolean;
+      const run = await testRack.run(args, {
+        ...place,
         killOn: stopped.signal,
-        onEvent(event, _, kill) {
-          if (process.env['RACKWRIGHT_TRACE']) console.log(node, JSON.stringify(event).slice(0, 330));
-          onEvent?.(event, kill);
+        onEvent(event, interrupt, kill) {
+          if (process.env['RACKWRIGHT_TRACE']) console.log(args[4], JSON.stringify(event).slice(0, 330));
+          onEvent?.(event, (signal) => {
+            isTerminated = signal === 'SIGTERM';
+            if (isTerminated) interrupt('SIGTERM');
+            else kill();
+          });
         },
       });
-      expectExit(run, 'SIGKILL');
+      expectExit(run, isTerminated ? 0 : 'SIGKILL');
     }
   };
   const running = supervise();
@@ -92,3 +95,9 @@ export function startReplica(
     return running;
   };
 }
+
+/** The command of a replica outside a pod, with the operator's credentials. */
+export const replicaArgs = (node: string): readonly string[] => [
+  ...['cluster-agent', 'run', 'demo', '--node', node],
+  ...['--kubeconfig', 'demo.kubeconfig', '--talosconfig', 'demo.talosconfig', '--state', `pod-${node}`],
+];

@@ -79,7 +79,7 @@ export const programFolder = process.env['RACKWRIGHT_LAB_PROGRAM'] ?? resolve('d
  * Disables the optimizing compilers. Most commands exit before they pay off, and their threads take CPU from the next
  * test.
  */
-const shortLived = ['--no-opt', '--no-maglev', '--single-threaded'];
+export const shortLived = ['--no-opt', '--no-maglev', '--single-threaded'];
 
 /** The login of the simulated BMCs. */
 export const bmcLogin = { user: 'operator', password: 'not the factory’s' };
@@ -102,7 +102,7 @@ export async function startTestRack(options: {
    * - 95 to 100: upgrade-rollback
    * - 101 to 129: faults, except 117 and 118: test/peers/adopt-cluster
    * - 130 to 173: the others (141 to 148: team and cluster-agent; 150: air-gap)
-   * - 174 to 185: kill-matrix
+   * - 174 to 185: kill-matrix (174 also: status)
    * - 186: status
    * - 187: named-address
    * - 190 to 199: fault-schedules

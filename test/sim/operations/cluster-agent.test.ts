@@ -2,7 +2,14 @@ import { expect, it, vi } from 'vitest';
 import { connectKube, isCordoned } from '../../../cluster/index.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { hangLimit } from '../../runner/hang-limit.ts';
-import { annotate, applyManifests, enableAgent, startReplica, untilPhase } from '../harness/agent-replicas.ts';
+import {
+  annotate,
+  applyManifests,
+  enableAgent,
+  replicaArgs,
+  startReplica,
+  untilPhase,
+} from '../harness/agent-replicas.ts';
 import { withFault, withTestRack } from '../harness/with-test-rack.ts';
 
 const size = { controlPlanes: 1, workers: 0 };
@@ -25,13 +32,12 @@ it('the cluster agent upgrades the only node, dies with it, and writes again aft
       let reboots = 0;
       const start = () =>
         startReplica(testRack, {
-          flags: ['--metrics', '127.0.0.1:25143'],
-          node: 'cp-1',
-          kubeconfig: 'demo.kubeconfig',
-          onEvent(event, kill) {
+          args: [...replicaArgs('cp-1'), '--metrics', '127.0.0.1:25143'],
+          onEvent(event, send) {
             if (event.type !== 'step.waiting' || event.step !== 'upgrade/cp-1' || written() === reboots) return;
             reboots = written();
-            kill();
+            // The kubelet terminates its pods before a reboot, and kills those that take too long.
+            send(reboots === 1 ? 'SIGKILL' : 'SIGTERM');
           },
         });
       let stop = start();

@@ -1,14 +1,18 @@
+import { rename } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import type { RackSummary } from '../../../bin/actions/inspect/status-of-racks.ts';
 import type { StampedEvent } from '../../../core/event.ts';
 import type { StatusLine } from '../../../core/status-line.ts';
 import { minutes, seconds } from '../../../core/values/millis.ts';
 import { resizeRackFile, resizeScenario } from '../../../simulator/resize-rack.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { startTestRack } from '../harness/start-test-rack.ts';
+import { withInstalledCluster } from '../harness/with-installed-cluster.ts';
 
 const size = { controlPlanes: 3, workers: 1 };
 
-it('runs alongside `up`, reports a healthy cluster also when it is slow, and reports lost quorum within 5 s of two control planes losing power', async () => {
+it('runs alongside `up`, reports a healthy cluster also when it is slow, and reports lost quorum within 5 s of two control planes losing power, ahead of a healthy rack', async () => {
   const testRack = await startTestRack({
     number: 186,
     speed: 20,
@@ -62,6 +66,21 @@ it('runs alongside `up`, reports a healthy cluster also when it is slow, and rep
     expect(lines[0]).toMatchObject({ severity: 'critical', kind: 'etcd-majority-lost' });
     expect(lines.filter(({ kind }) => kind === 'machine-silent')).toHaveLength(2);
     expect(await testRack.journal()).toEqual(journal);
+
+    await withInstalledCluster(174, { ...size, spares: 0 }, async (other) => {
+      // This computer has only the rack file and the talosconfig of the second rack.
+      await other.changeFile((text) => text.replace('name: demo', 'name: other'));
+      await rename(join(other.folder, 'demo.talosconfig'), join(other.folder, 'other.talosconfig'));
+      const files = [join(other.folder, 'rack.yaml'), 'rack.yaml'];
+      const both = await testRack.run(['status', ...files, '-o', 'json'], { isPlain: true });
+      expect([both.exitCode, (JSON.parse(both.out) as { items: RackSummary[] }).items]).toMatchObject([
+        2,
+        [
+          { rack: 'demo', severity: 'critical' },
+          { rack: 'other', problems: 0 },
+        ],
+      ]);
+    });
   } finally {
     await testRack.close();
   }

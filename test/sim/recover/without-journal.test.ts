@@ -1,9 +1,19 @@
-import { rm } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { parseDocument } from 'yaml';
+import { definitions } from '../../../cluster/catalog/cluster-agent/definitions.ts';
+import { agentDeployment } from '../../../cluster/catalog/cluster-agent/deployment.ts';
+import {
+  agentApiVersion,
+  agentName,
+  operationAnnotations,
+  rackwrightNamespace,
+} from '../../../cluster/catalog/cluster-agent/names.ts';
+import { connectKube, dig } from '../../../cluster/index.ts';
 import { minutes } from '../../../core/values/millis.ts';
 import { demoMachines } from '../../../simulator/demo-rack.ts';
+import { replicaArgs, startReplica, untilPhase } from '../harness/agent-replicas.ts';
 import { expectExit } from '../harness/expect-exit.ts';
 import { keepOnlyKeys } from '../harness/keep-only-keys.ts';
 import type { CommandRun } from '../harness/start-test-rack.ts';
@@ -13,8 +23,9 @@ const casesOf = ({ events }: CommandRun) =>
   events.flatMap((event) => (event.type === 'trouble.found' ? [event.kind] : []));
 const planOf = ({ events }: CommandRun) => events.find((event) => event.type === 'plan.proposed')?.plan;
 
-it('upgrades and recovers a cluster with only the rack file and the keys', () =>
+it('upgrades and recovers a cluster with only the rack file and the keys, and pauses the cluster agent for the restore', () =>
   withInstalledCluster(254, { controlPlanes: 3, workers: 1, spares: 0 }, async (testRack) => {
+    const { text: kubeconfig } = await testRack.file('demo.kubeconfig');
     await keepOnlyKeys(testRack);
     const up = await testRack.run(['up', '--dry-run']);
     expectExit(up, 2);
@@ -54,6 +65,23 @@ it('upgrades and recovers a cluster with only the rack file and the keys', () =>
     expectExit(back, 0);
     expect(casesOf(back)).toEqual(['machine-back']);
 
+    const kube = connectKube(kubeconfig);
+    onTestFinished(() => kube.close());
+    const metadata = {
+      name: 'demo',
+      namespace: rackwrightNamespace,
+      annotations: { [operationAnnotations.approve]: 'old' },
+    };
+    await kube.apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: rackwrightNamespace } });
+    for (const one of [...definitions, agentDeployment('rackwright', 'demo', 2)]) await kube.apply(one);
+    await expect.poll(() => kube.listResource(agentApiVersion, 'operations')).toBeDefined();
+    await kube.apply({
+      apiVersion: agentApiVersion,
+      kind: 'Operation',
+      metadata,
+      status: { phase: 'Running', isApproved: true },
+    });
+
     await keepOnlyKeys(testRack);
     for (const name of ['cp-2', 'cp-3']) await testRack.rack.machine(name).powerOff();
     await testRack.clock.sleep(minutes(1));
@@ -63,9 +91,27 @@ it('upgrades and recovers a cluster with only the rack file and the keys', () =>
       file.setIn(['machines', 2, 'mac'], demoMachines[2]?.mac);
       return file.toString();
     });
-    const restored = await testRack.run(['recover', '--case', 'quorum-lost', '--yes', '--confirm', 'demo']);
-    expectExit(restored, 0);
-    expect(etcdMemberNames(testRack)).toEqual(['cp-1']);
+    const restore = ['recover', '--case', 'quorum-lost', '--yes', '--confirm', 'demo'];
+    const agentReplicas = async () =>
+      dig(await kube.get('apps/v1', 'Deployment', agentName, rackwrightNamespace), 'spec', 'replicas');
+    const killed = await testRack.run(restore, {
+      onEvent(event, _, kill) {
+        if (event.type === 'step.done' && event.step === 'hold-controllers') kill();
+      },
+    });
+    expectExit(killed, 'SIGKILL');
+    await expect.poll(agentReplicas).toBe(0);
+    expectExit(await testRack.run(restore), 0);
+    expect([etcdMemberNames(testRack), await agentReplicas()]).toEqual([['cp-1'], 2]);
+
+    // The agent starts again, and does not continue the run that was approved before the backup.
+    await writeFile(join(testRack.folder, 'demo.kubeconfig'), kubeconfig);
+    const stop = startReplica(testRack, { args: replicaArgs('cp-1') });
+    try {
+      expect(await untilPhase(kube, 'Failed')).not.toHaveProperty('isApproved');
+    } finally {
+      await stop();
+    }
   }));
 
 /** Exit codes with all nodes up, with a dead worker, and without quorum as well. Cases that only wait are left out. */
