@@ -202,3 +202,8 @@ describe('findCases', () => {
     });
   });
 });
+
+it('resumes an interrupted restore with the --case that started it', () => {
+  const found = findCases({ ...healthyCluster, restore: 'etcd-running' }, 'quorum-lost');
+  expect(found.map(({ row }) => row.kind)).toEqual(['restore-unfinished']);
+});

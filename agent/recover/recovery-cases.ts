@@ -76,10 +76,12 @@ export function findCases(
   if (kind !== undefined && !recoveryKinds.includes(kind)) throw noSuchCase({ kind });
   const takesPriority = (row: RecoveryCase) =>
     row === removedReturned || (kind === quorumLost.kind && row.isMisleading === true);
-  return recoveryCases
+  const found = recoveryCases
     .filter((row) => kind === undefined || row.kind === kind || takesPriority(row))
     .flatMap((row) => {
       const finding = row.find(facts);
       return finding === undefined || (finding.isUnproven === true && row.kind !== kind) ? [] : [{ row, finding }];
     });
+  // The command that started a restore also resumes it, although quorum is back by then.
+  return found.length === 0 && kind === quorumLost.kind ? findCases(facts, restoreUnfinished.kind) : found;
 }
