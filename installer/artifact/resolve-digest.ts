@@ -46,7 +46,7 @@ const ofImage: Resolve = async (from, { spec, login, fetchHttp }, signal) => {
       signal,
     );
   const found = await probeImage(from, spec.registries, fetchAnswer, signal);
-  if (found.kind === 'there') return validDigest(found.digest);
+  if (found.kind === 'present') return validDigest(found.digest);
   return { why: found.kind === 'missing' ? found.says : found.why };
 };
 

@@ -18,10 +18,10 @@ export const addressChecks: readonly MachineCheck[] = [
         (one) => one.id !== machine.id && one.talos?.addresses.some(({ cidr }) => cidr.split('/')[0] === entry.address),
       );
       if (other !== undefined) return fail(`${entry.address} is in use by ${other.macs.join(' ')}.`, hint);
-      if (address === undefined || address.kind === 'unasked')
+      if (address === undefined || address.kind === 'not-probed')
         return unknown(`${entry.address} was not probed: ${address?.why ?? 'not yet'}.`, hint);
-      if (address.kind === 'ourselves') return fail(`${entry.address} is an address of this computer.`, hint);
-      if (address.kind === 'nobody') return pass(`${entry.address} is not in use.`);
+      if (address.kind === 'local') return fail(`${entry.address} is an address of this computer.`, hint);
+      if (address.kind === 'unused') return pass(`${entry.address} is not in use.`);
       if (machine.macs.includes(address.mac) || identityMacs(talos).includes(address.mac))
         return pass(`${entry.address} already belongs to this machine.`);
       return fail(`${entry.address} is in use by ${address.mac}, which is not one of its interfaces.`, hint);

@@ -93,7 +93,7 @@ export const linkChecks: readonly MachineCheck[] = [
       const known = talos.links.filter(({ isPhysical, isUp, mtu }) => isPhysical && isUp && mtu !== undefined);
       const now = known.map(({ name, mtu }) => `${name} ${mtu}`).join(', ');
       const carries = now === '' ? 'its current MTU is unknown' : `current MTU: ${now}`;
-      if (packets === undefined || packets.kind === 'unasked')
+      if (packets === undefined || packets.kind === 'not-probed')
         return unknown(
           `Packets of ${wanted} bytes could not be tested: ${packets?.why ?? 'not yet'}; ${carries}.`,
           `Make sure that every switch on the path supports an MTU of ${wanted}, for example with ping -M do -s ${wanted - 28}.`,

@@ -21,9 +21,9 @@ export const nodeAgentCheck: RackCheck = {
         `Set nodeAgent in the rack file. ${push}`,
       );
     }
-    const { nodeAgent: answer = { kind: 'unasked', why: 'the registry was not queried' } } = probes;
-    if (answer.kind === 'there') return pass(`${image} exists.`);
-    if (answer.kind === 'unasked')
+    const { nodeAgent: answer = { kind: 'not-probed', why: 'the registry was not queried' } } = probes;
+    if (answer.kind === 'present') return pass(`${image} exists.`);
+    if (answer.kind === 'not-probed')
       return unknown(`${image} cannot be checked from this computer: ${answer.why}.`, push);
     return (isNeededToInstall(spec) ? fail : unknown)(`The registry does not have ${image}: ${answer.says}.`, push);
   },

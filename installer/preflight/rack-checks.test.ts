@@ -21,7 +21,7 @@ const domains =
     })),
   });
 const first = (count: number) => (spec: RackSpec) => ({ ...spec, machines: spec.machines.slice(0, count) });
-const dns = (answer: { kind: 'silent' } | { kind: 'knows-not' } | { kind: 'wildcard'; address: string }): Change => ({
+const dns = (answer: { kind: 'silent' } | { kind: 'unresolved' } | { kind: 'wildcard'; address: string }): Change => ({
   probes: { dns: { name: 'ghcr.io', answers: new Map([['10.0.0.1', answer]]) } },
 });
 const image = (answer: NonNullable<NonNullable<Change['probes']>['image']>['answer']): Change => ({
@@ -69,11 +69,11 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, re
     ['10.244.3.4/24', 'eno2'],
   ],
   ['vip', 'pass', {}, ['10.0.0.10']],
-  ['vip', 'pass', { probes: { vip: { kind: 'somebody', mac: mac(1) } }, observations: [ours] }, []],
-  ['vip', 'fail', { probes: { vip: { kind: 'somebody', mac: mac(1) } } }, ['10.0.0.10']],
-  ['vip', 'fail', { probes: { vip: { kind: 'ourselves' } } }, []],
+  ['vip', 'pass', { probes: { vip: { kind: 'in-use', mac: mac(1) } }, observations: [ours] }, []],
+  ['vip', 'fail', { probes: { vip: { kind: 'in-use', mac: mac(1) } } }, ['10.0.0.10']],
+  ['vip', 'fail', { probes: { vip: { kind: 'local' } } }, []],
   ['vip', 'fail', { spec: network({ vip: '10.9.0.1' }) }, ['10.0.0.0/24']],
-  ['vip', 'unknown', { probes: { vip: { kind: 'unasked', why: 'no ARP' } } }, []],
+  ['vip', 'unknown', { probes: { vip: { kind: 'not-probed', why: 'no ARP' } } }, []],
   ['own-clock', 'pass', {}, ['0.0', 'ntp.example']],
   ['own-clock', 'pass', ownClock(undefined, -3000), ['3.0', 'ntp.example']],
   ['own-clock', 'pass', ownClock(false, 20), ['0.0', 'ntp.example']],
@@ -92,7 +92,7 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, re
   ],
   ['own-clock', 'unknown', ownClock(undefined), []],
   ['gateway', 'pass', {}, ['10.0.0.1']],
-  ['gateway', 'fail', { probes: { gateway: { kind: 'nobody' } } }, []],
+  ['gateway', 'fail', { probes: { gateway: { kind: 'unused' } } }, []],
   ['gateway', 'unknown', { spec: network({ gateway: undefined }) }, []],
   ['default-route', 'pass', {}, ['10.0.0.1']],
   ['default-route', 'fail', { spec: network({ gateway: undefined, nameservers: ['1.1.1.1'] }) }, ['1.1.1.1']],
@@ -100,17 +100,17 @@ const cases: readonly (readonly [string, 'pass' | 'fail' | 'unknown', Change, re
   ['dns', 'pass', {}, ['ghcr.io', '10.0.0.1']],
   ['dns', 'pass', { probes: { dns: { name: '10.0.0.5', answers: new Map() } } }, ['10.0.0.5']],
   ['dns', 'fail', dns({ kind: 'silent' }), []],
-  ['dns', 'fail', dns({ kind: 'knows-not' }), ['ghcr.io']],
+  ['dns', 'fail', dns({ kind: 'unresolved' }), ['ghcr.io']],
   ['dns', 'fail', dns({ kind: 'wildcard', address: '1.2.3.4' }), ['1.2.3.4']],
   ['dns', 'unknown', { spec: network({ nameservers: [] }) }, []],
   ['installer-image', 'pass', {}, ['sha256:ab']],
   ['installer-image', 'fail', image({ kind: 'missing', says: 'r answers 404' }), ['r/x:v1', 404]],
-  ['installer-image', 'unknown', image({ kind: 'unasked', why: 'no route' }), ['no route']],
+  ['installer-image', 'unknown', image({ kind: 'not-probed', why: 'no route' }), ['no route']],
   ['node-agent-image', 'pass', {}, []],
-  ['node-agent-image', 'pass', agent({ kind: 'there' }), []],
+  ['node-agent-image', 'pass', agent({ kind: 'present' }), []],
   ['node-agent-image', 'fail', agent({ kind: 'missing', says: '404' }, { driver: 'local' }), ['r/agent']],
   ['node-agent-image', 'unknown', agent({ kind: 'missing', says: '404' }), ['r/agent']],
-  ['node-agent-image', 'unknown', agent({ kind: 'unasked', why: 'no route' }, { driver: 'local' }), ['no route']],
+  ['node-agent-image', 'unknown', agent({ kind: 'not-probed', why: 'no route' }, { driver: 'local' }), ['no route']],
   ['network-between', 'pass', { spec: first(1) }, []],
   [
     'network-between',

@@ -93,10 +93,10 @@ export const rackChecks: readonly RackCheck[] = [
         return resolution.kind === 'found' ? [resolution.machine] : [];
       });
       const hint = 'Identify the other host (look up its MAC address on the switch), or choose another network.vip.';
-      if (vip === undefined || vip.kind === 'unasked')
+      if (vip === undefined || vip.kind === 'not-probed')
         return unknown(`${address} was not probed: ${vip?.why ?? 'not yet'}.`, hint);
-      if (vip.kind === 'ourselves') return fail(`${address} is an address of this computer.`, hint);
-      if (vip.kind === 'nobody') return pass(`${address} is not in use.`);
+      if (vip.kind === 'local') return fail(`${address} is an address of this computer.`, hint);
+      if (vip.kind === 'unused') return pass(`${address} is not in use.`);
       const owner = found.find(({ macs }) => macs.includes(vip.mac));
       if (owner?.talos?.mode === 'configured') return pass(`${address} is held by a control plane of this cluster.`);
       return fail(`${address} is in use by ${vip.mac}.`, hint);
@@ -110,13 +110,13 @@ export const rackChecks: readonly RackCheck[] = [
     evaluate: ({ spec: { network }, probes: { gateway } }) => {
       if (network.gateway === undefined)
         return unknown('The rack file names no gateway.', 'See the default-route check.');
-      if (gateway === undefined || gateway.kind === 'unasked')
+      if (gateway === undefined || gateway.kind === 'not-probed')
         return unknown(
           `${network.gateway} was not probed: ${gateway?.why ?? 'not yet'}.`,
           'Test it from a host on that network.',
         );
-      if (gateway.kind === 'ourselves') return pass(`${network.gateway} is this computer.`);
-      if (gateway.kind === 'somebody') return pass(`${network.gateway} is reachable (${gateway.mac}).`);
+      if (gateway.kind === 'local') return pass(`${network.gateway} is this computer.`);
+      if (gateway.kind === 'in-use') return pass(`${network.gateway} is reachable (${gateway.mac}).`);
       return fail(`The gateway ${network.gateway} is unreachable.`, 'Correct network.gateway, or check the router.');
     },
   },
@@ -166,7 +166,7 @@ export const rackChecks: readonly RackCheck[] = [
             `${server} resolves nonexistent names to ${answer.address}.`,
             'Remove the wildcard record from the search domain.',
           );
-        if (answer.kind === 'knows-not')
+        if (answer.kind === 'unresolved')
           return fail(`${server} cannot resolve ${dns.name}.`, 'Give it a forwarder, or configure a registry mirror.');
       }
       return pass(`${dns.name} is resolved by ${network.nameservers.join(', ')}.`);
@@ -181,7 +181,7 @@ export const rackChecks: readonly RackCheck[] = [
       if (image === undefined) return unknown('The registry was not queried.', hint);
       const { reference, answer } = image;
       if (answer.kind === 'missing') return fail(`The registry does not have ${reference}: ${answer.says}.`, hint);
-      if (answer.kind === 'unasked')
+      if (answer.kind === 'not-probed')
         return unknown(`${reference} cannot be checked from this computer: ${answer.why}.`, hint);
       return pass(`${reference} exists${answer.digest === undefined ? '' : ` with the digest ${answer.digest}`}.`);
     },

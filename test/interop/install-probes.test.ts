@@ -57,32 +57,32 @@ afterAll(async () => {
 
 describe('the holder of an address', () => {
   it('is found by ARP, even if it responds to nothing else', async () => {
-    expect(await probe('arp', 'eth0', '10.99.0.3', theirMac)).toEqual({ kind: 'somebody', mac: theirMac });
+    expect(await probe('arp', 'eth0', '10.99.0.3', theirMac)).toEqual({ kind: 'in-use', mac: theirMac });
   });
 
   it('is absent when ARP gets no reply', async () => {
-    expect(await probe('arp', 'eth0', '10.99.0.9')).toEqual({ kind: 'nobody' });
+    expect(await probe('arp', 'eth0', '10.99.0.9')).toEqual({ kind: 'unused' });
   });
 
   it('is reported with an unexpected MAC only after a fresh ARP request', async () => {
-    expect(await probe('arp', 'eth0', '10.99.0.2')).toEqual({ kind: 'somebody', mac: theirMac });
+    expect(await probe('arp', 'eth0', '10.99.0.2')).toEqual({ kind: 'in-use', mac: theirMac });
   });
 
   it('is absent for a departed host with a stale neighbor entry', async () => {
     await ip('-n', mine, `neighbour replace 10.99.0.8 lladdr 52:54:00:d0:00:08 dev eth0 nud stale`);
-    expect(await probe('arp', 'eth0', '10.99.0.8')).toEqual({ kind: 'nobody' });
+    expect(await probe('arp', 'eth0', '10.99.0.8')).toEqual({ kind: 'unused' });
   });
 
   it('cannot be probed in another subnet, and is this host for its own address', async () => {
-    expect(await probe('arp', 'eth0', '10.98.0.2')).toMatchObject({ kind: 'unasked' });
-    expect(await probe('arp', 'eth0', '10.99.0.1')).toEqual({ kind: 'ourselves' });
+    expect(await probe('arp', 'eth0', '10.98.0.2')).toMatchObject({ kind: 'not-probed' });
+    expect(await probe('arp', 'eth0', '10.99.0.1')).toEqual({ kind: 'local' });
   });
 });
 
 describe('the DNS probe against dnsmasq', () => {
   it('returns an address, or none', async () => {
-    expect(await probe('dns', '10.99.0.2', 'ghcr.io')).toEqual({ kind: 'knows', address: '140.82.121.5' });
-    expect(await probe('dns', '10.99.0.2', 'quay.io')).toEqual({ kind: 'knows-not' });
+    expect(await probe('dns', '10.99.0.2', 'ghcr.io')).toEqual({ kind: 'resolved', address: '140.82.121.5' });
+    expect(await probe('dns', '10.99.0.2', 'quay.io')).toEqual({ kind: 'unresolved' });
   });
 
   it('detects a server that resolves nonexistent names', async () => {
@@ -96,12 +96,12 @@ describe('the DNS probe against dnsmasq', () => {
 
 describe('the packet size probe', () => {
   it('detects a path with a smaller MTU', async () => {
-    expect(await probe('packets', 'eth0', '10.99.0.2', '1500')).toEqual({ kind: 'through', sizeBytes: 1500 });
+    expect(await probe('packets', 'eth0', '10.99.0.2', '1500')).toEqual({ kind: 'delivered', sizeBytes: 1500 });
     await ip('-n', theirs, 'link set eth0 mtu 1400');
     expect(await probe('packets', 'eth0', '10.99.0.2', '1500')).toEqual({ kind: 'lost', sizeBytes: 1500 });
-    expect(await probe('packets', 'eth0', '10.99.0.2', '1400')).toEqual({ kind: 'through', sizeBytes: 1400 });
+    expect(await probe('packets', 'eth0', '10.99.0.2', '1400')).toEqual({ kind: 'delivered', sizeBytes: 1400 });
     await ip('-n', theirs, 'link set eth0 mtu 1500');
-    expect(await probe('packets', 'eth0', '10.99.0.9', '1500')).toMatchObject({ kind: 'unasked' });
+    expect(await probe('packets', 'eth0', '10.99.0.9', '1500')).toMatchObject({ kind: 'not-probed' });
   });
 });
 

@@ -85,14 +85,14 @@ async function ensureNoAddressConflict(rack: OpenRack): Promise<void> {
     rack.memory.installOf(name).macs.flatMap((mac) => parseMac(mac) ?? []),
   );
   const answer = await findAddressHolder(vip, { ...rack.ports, interfaceName, expected }, rack.options.pause);
-  if (answer.kind === 'unasked')
+  if (answer.kind === 'not-probed')
     rack.options.emit({ type: 'plan.doubted', reason: `Cannot tell whether another host uses ${vip}: ${answer.why}.` });
-  if (answer.kind === 'ourselves')
+  if (answer.kind === 'local')
     throw manualRecovery({
       says: `This computer has the VIP ${vip}`,
       remedy: `Assign a different address to ${interfaceName}.`,
     });
-  if (answer.kind === 'somebody' && !expected.includes(answer.mac))
+  if (answer.kind === 'in-use' && !expected.includes(answer.mac))
     throw manualRecovery({
       says: `${answer.mac} responds at the VIP ${vip}, but is not a control plane`,
       remedy: "Find its port in the switch's MAC address table, and give that host a different address.",

@@ -27,12 +27,12 @@ async function find(remembered: number, knock: 'refused' | 'silent' = 'silent', 
 
 describe('findAddressHolder', () => {
   it('reports the address as free once a stale ARP entry expires, which takes up to 53 seconds', async () => {
-    expect((await find(53)).answer).toEqual({ kind: 'nobody' });
-    expect((await find(0)).answer).toEqual({ kind: 'nobody' });
+    expect((await find(53)).answer).toEqual({ kind: 'unused' });
+    expect((await find(0)).answer).toEqual({ kind: 'unused' });
   });
 
   it('reports an unknown host at once if it refuses a datagram, and otherwise if its ARP entry persists', async () => {
-    const otherHost = { kind: 'somebody', mac };
+    const otherHost = { kind: 'in-use', mac };
     const alive = await find(900, 'refused');
     expect(alive.answer).toEqual(otherHost);
     expect(alive.after).toBeLessThan(seconds(1));
@@ -41,7 +41,7 @@ describe('findAddressHolder', () => {
 
   it('reports an expected host at once', async () => {
     const { answer, after } = await find(900, 'silent', [mac]);
-    expect(answer).toEqual({ kind: 'somebody', mac });
+    expect(answer).toEqual({ kind: 'in-use', mac });
     expect(after).toBeLessThan(seconds(1));
   });
 });

@@ -43,20 +43,20 @@ export async function findAddressHolder(
   signal: AbortSignal,
 ): Promise<AddressAnswer> {
   const { network, files, clock, interfaceName, expected, knockUdp, memory = maxStaleArpTime } = probe;
-  if (interfaceName === undefined) return { kind: 'unasked', why: 'network.interface is not set' };
+  if (interfaceName === undefined) return { kind: 'not-probed', why: 'network.interface is not set' };
   const own = network.interfaces().find(({ name }) => name === interfaceName);
   const value = parseIpv4(address);
   const from = own?.ipv4.find(({ address: mine, prefixLength }) => {
     const range = parseIpv4Subnet(`${mine}/${prefixLength}`);
     return range !== undefined && value !== undefined && subnetContains(range, value);
   })?.address;
-  if (from === undefined) return { kind: 'unasked', why: `${interfaceName} is not in the same subnet` };
-  if (from === address) return { kind: 'ourselves' };
-  if (address.startsWith('127.')) return { kind: 'unasked', why: 'the loopback interface has no ARP' };
+  if (from === undefined) return { kind: 'not-probed', why: `${interfaceName} is not in the same subnet` };
+  if (from === address) return { kind: 'local' };
+  if (address.startsWith('127.')) return { kind: 'not-probed', why: 'the loopback interface has no ARP' };
 
   const startedAt = clock.monotonic();
   const socket = await network.openUdp({ address: from, port: 0, onMessage: () => undefined }).catch(() => undefined);
-  if (socket === undefined) return { kind: 'unasked', why: `cannot send from ${from}` };
+  if (socket === undefined) return { kind: 'not-probed', why: `cannot send from ${from}` };
   // An ICMP port-unreachable reply proves that the host is there now.
   const knock: { answer?: 'refused' | 'silent' } = {};
   const ended = new AbortController();
@@ -67,14 +67,14 @@ export async function findAddressHolder(
     for (;;) {
       socket.send(new Uint8Array(), { address, port: discardPort });
       await clock.sleep(pollInterval, signal);
-      if (signal.aborted) return { kind: 'unasked', why: 'the probe was interrupted' };
+      if (signal.aborted) return { kind: 'not-probed', why: 'the probe was interrupted' };
       const table = await files.readText(arpTable).catch(() => undefined);
-      if (table === undefined) return { kind: 'unasked', why: `${arpTable} cannot be read` };
+      if (table === undefined) return { kind: 'not-probed', why: `${arpTable} cannot be read` };
       const mac = neighbourIn(table, address);
       const span = clock.monotonic() - startedAt;
       if (mac !== undefined && (expected.includes(mac) || knock.answer === 'refused' || span >= memory))
-        return { kind: 'somebody', mac };
-      if (mac === undefined && span >= arpTimeout) return { kind: 'nobody' };
+        return { kind: 'in-use', mac };
+      if (mac === undefined && span >= arpTimeout) return { kind: 'unused' };
     }
   } finally {
     ended.abort();

@@ -29,7 +29,7 @@ export async function probeDns(
   const [address] = wild?.addresses ?? [];
   if (address !== undefined) return { kind: 'wildcard', address };
   if (known === undefined) return { kind: 'silent' };
-  return known.addresses[0] === undefined ? { kind: 'knows-not' } : { kind: 'knows', address: known.addresses[0] };
+  return known.addresses[0] === undefined ? { kind: 'unresolved' } : { kind: 'resolved', address: known.addresses[0] };
 }
 
 async function query(

@@ -33,7 +33,7 @@ describe('probeImage', () => {
     const { fetchAnswer } = registry({
       [at('https://ghcr.io/v2')]: { headers: { 'docker-content-digest': 'sha256:1' } },
     });
-    expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({ kind: 'there', digest: 'sha256:1' });
+    expect(await probeImage(image, undefined, fetchAnswer, never)).toEqual({ kind: 'present', digest: 'sha256:1' });
   });
 
   it('logs in at a mirror that asks, and sends its login to no other host', async () => {
@@ -52,7 +52,7 @@ describe('probeImage', () => {
   it('does not call an image missing while a mirror that may have it is unreachable', async () => {
     const { fetchAnswer } = registry({ [at('https://ghcr.io/v2')]: { status: 404 } });
     const mirrors = { '*': { endpoints: ['https://mirror.lab'], fallback: true } };
-    expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toMatchObject({ kind: 'unasked' });
+    expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toMatchObject({ kind: 'not-probed' });
   });
 
   it('fetches an anonymous token and retries with it', async () => {
@@ -79,7 +79,7 @@ describe('probeImage', () => {
   ])('is inconclusive when %s', async (_what, answer, why) => {
     const { fetchAnswer } = registry(Object.keys(answer).length === 0 ? {} : { [at('https://ghcr.io/v2')]: answer });
     const found = await probeImage(image, undefined, fetchAnswer, never);
-    expect(found).toMatchObject({ kind: 'unasked', why: expect.stringMatching(why) as string });
+    expect(found).toMatchObject({ kind: 'not-probed', why: expect.stringMatching(why) as string });
   });
 
   it('queries mirrors first, and the upstream registry only if fallback is allowed', async () => {
@@ -87,17 +87,17 @@ describe('probeImage', () => {
       mirrors: { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000'], fallback } },
     });
     const there = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
-    expect(await probeImage(image, mirrors(true), there.fetchAnswer, never)).toEqual({ kind: 'there' });
+    expect(await probeImage(image, mirrors(true), there.fetchAnswer, never)).toEqual({ kind: 'present' });
     expect(there.asked).toHaveLength(1);
     const gone = registry({ [at('http://10.0.0.5:5000/v2')]: { status: 404 }, [at('https://ghcr.io/v2')]: {} });
-    expect(await probeImage(image, mirrors(true), gone.fetchAnswer, never)).toEqual({ kind: 'there' });
+    expect(await probeImage(image, mirrors(true), gone.fetchAnswer, never)).toEqual({ kind: 'present' });
     expect(await probeImage(image, mirrors(false), gone.fetchAnswer, never)).toMatchObject({ kind: 'missing' });
   });
 
   it('appends /v2 to a mirror endpoint only when it lacks it, as Talos does', async () => {
     const mirrors = { 'ghcr.io': { endpoints: ['http://10.0.0.5:5000/v2/'], fallback: false } };
     const { fetchAnswer } = registry({ [at('http://10.0.0.5:5000/v2')]: {} });
-    expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toEqual({ kind: 'there' });
+    expect(await probeImage(image, { mirrors }, fetchAnswer, never)).toEqual({ kind: 'present' });
   });
 });
 

@@ -33,16 +33,16 @@ export async function probeImage(
     };
     const answer = await probeAt(`${base}/${repository}/manifests/${version}`, basic, fetchAnswer, signal).catch(
       (thrown: unknown) => ({
-        kind: 'unasked' as const,
+        kind: 'not-probed' as const,
         why: faultFrom(thrown).message,
       }),
     );
-    if (answer.kind === 'there') return answer;
+    if (answer.kind === 'present') return answer;
     answers.push(answer);
   }
   // An endpoint that did not answer may have the image.
-  const unknown = answers.findLast(({ kind }) => kind === 'unasked');
-  return unknown ?? answers.at(-1) ?? { kind: 'unasked', why: 'no registry endpoint is allowed' };
+  const unknown = answers.findLast(({ kind }) => kind === 'not-probed');
+  return unknown ?? answers.at(-1) ?? { kind: 'not-probed', why: 'no registry endpoint is allowed' };
 }
 
 /** Splits a reference such as `ghcr.io/siderolabs/installer:v1.13.9`. The default host is Docker Hub. */
@@ -92,9 +92,9 @@ async function probeAt(
   const credentials = token === undefined ? login : { authorization: `Bearer ${token}` };
   const answer = first.status === 401 && credentials !== undefined ? await head(credentials) : first;
   const digest = answer.headers['docker-content-digest'];
-  if (answer.status === 200) return { kind: 'there', ...(digest === undefined ? {} : { digest }) };
+  if (answer.status === 200) return { kind: 'present', ...(digest === undefined ? {} : { digest }) };
   if (answer.status === 404) return { kind: 'missing', says: `${new URL(url).host} returned 404` };
-  return { kind: 'unasked', why: `${new URL(url).host} returned ${answer.status}` };
+  return { kind: 'not-probed', why: `${new URL(url).host} returned ${answer.status}` };
 }
 
 /** Fetches a token, which is anonymous without a login. */

@@ -45,7 +45,7 @@ async function addressOf(
   for (const nameserver of nameservers) {
     const { network, clock, random } = probe;
     const answer = await probeDns(nameserver, server, { network, clock, random }, signal);
-    if (answer.kind === 'knows') return answer.address;
+    if (answer.kind === 'resolved') return answer.address;
   }
   return undefined;
 }

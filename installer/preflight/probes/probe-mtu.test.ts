@@ -15,7 +15,7 @@ const probe = (carries: number, wantedBytes: number, mtuBytes = 9000) => {
 
 describe('probeMtu', () => {
   it('reports that a packet of the given size gets through', async () => {
-    expect(await probe(9000, 9000)).toEqual({ answer: { kind: 'through', sizeBytes: 9000 }, sizes: [0, 8972] });
+    expect(await probe(9000, 9000)).toEqual({ answer: { kind: 'delivered', sizeBytes: 9000 }, sizes: [0, 8972] });
   });
 
   it('reports loss after three attempts in which only small packets get through', async () => {
@@ -29,19 +29,19 @@ describe('probeMtu', () => {
     let requestCount = 0;
     const knockUdp = async () => answers[requestCount++] ?? 'silent';
     const answer = await probeMtu('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal);
-    expect(answer).toEqual({ kind: 'through', sizeBytes: 1500 });
+    expect(answer).toEqual({ kind: 'delivered', sizeBytes: 1500 });
   });
 
   it('tests no size above the MTU of the local interface', async () => {
-    expect((await probe(9000, 9000, 1500)).answer).toEqual({ kind: 'through', sizeBytes: 1500 });
+    expect((await probe(9000, 9000, 1500)).answer).toEqual({ kind: 'delivered', sizeBytes: 1500 });
   });
 
   it('is inconclusive if the machine sends no ICMP replies or the local MTU is unknown', async () => {
-    expect((await probe(0, 1500)).answer).toMatchObject({ kind: 'unasked' });
+    expect((await probe(0, 1500)).answer).toMatchObject({ kind: 'not-probed' });
     const link = { name: 'eth1', ipv4: [] };
     const knockUdp = async () => 'refused' as const;
     expect(await probeMtu('10.0.0.1', { wantedBytes: 1500, knockUdp, link }, signal)).toMatchObject({
-      kind: 'unasked',
+      kind: 'not-probed',
     });
   });
 });

@@ -22,15 +22,15 @@ export async function probeMtu(
   const own = link?.mtuBytes;
   const sizeBytes = Math.min(wantedBytes, own ?? 0);
   if (own === undefined || sizeBytes <= headerBytes)
-    return { kind: 'unasked', why: "the MTU of this computer's interface is unknown" };
+    return { kind: 'not-probed', why: "the MTU of this computer's interface is unknown" };
   const knock = (bytes: number) => knockUdp({ address, port: discardPort }, bytes, signal);
   const noReplies = {
-    kind: 'unasked',
+    kind: 'not-probed',
     why: 'it sends no ICMP port-unreachable replies, or a firewall drops them',
   } as const;
   if ((await knock(0)) !== 'refused') return noReplies;
   for (let turn = 0; turn < rounds; turn += 1) {
-    if ((await knock(sizeBytes - headerBytes)) === 'refused') return { kind: 'through', sizeBytes };
+    if ((await knock(sizeBytes - headerBytes)) === 'refused') return { kind: 'delivered', sizeBytes };
     if (signal.aborted || (await knock(0)) !== 'refused') return noReplies;
   }
   return { kind: 'lost', sizeBytes };

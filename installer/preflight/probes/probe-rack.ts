@@ -115,7 +115,7 @@ async function probeNetwork({ spec, rack, ports, signal }: ProbeInput): Promise<
   ]);
   // The check reports the worst answer.
   const withAnswer = (kind: string) => images.find(({ answer }) => answer.kind === kind);
-  const image = withAnswer('missing') ?? withAnswer('unasked') ?? images[0];
+  const image = withAnswer('missing') ?? withAnswer('not-probed') ?? images[0];
   return {
     ...(vip === undefined ? {} : { vip }),
     ownClock,

@@ -3,12 +3,12 @@ import type { KmsAnswer } from '../../../talos/index.ts';
 
 /** The result of probing an IP address. */
 export type AddressAnswer =
-  | { readonly kind: 'nobody' }
-  | { readonly kind: 'somebody'; readonly mac: MacAddress }
+  | { readonly kind: 'unused' }
+  | { readonly kind: 'in-use'; readonly mac: MacAddress }
   /** The address belongs to this computer. */
-  | { readonly kind: 'ourselves' }
+  | { readonly kind: 'local' }
   /** The address cannot be probed from this computer. */
-  | { readonly kind: 'unasked'; readonly why: string };
+  | { readonly kind: 'not-probed'; readonly why: string };
 
 export type ClockReading =
   /** All values are in milliseconds. `roundTrip` is the duration of the request. */
@@ -22,23 +22,23 @@ export type ClockReading =
   | { readonly kind: 'unknown'; readonly why: string };
 
 export type NameServerAnswer =
-  | { readonly kind: 'knows'; readonly address: string }
-  | { readonly kind: 'knows-not' }
+  | { readonly kind: 'resolved'; readonly address: string }
+  | { readonly kind: 'unresolved' }
   /** The server resolves a name that cannot exist. */
   | { readonly kind: 'wildcard'; readonly address: string }
   | { readonly kind: 'silent' };
 
 export type ImageAnswer =
-  | { readonly kind: 'there'; readonly digest?: string }
+  | { readonly kind: 'present'; readonly digest?: string }
   | { readonly kind: 'missing'; readonly says: string }
-  | { readonly kind: 'unasked'; readonly why: string };
+  | { readonly kind: 'not-probed'; readonly why: string };
 
 /** Whether IP packets of a size (in bytes, including headers) reach a machine unfragmented. */
 export type PacketAnswer =
-  | { readonly kind: 'through'; readonly sizeBytes: number }
+  | { readonly kind: 'delivered'; readonly sizeBytes: number }
   /** Only small packets arrive. */
   | { readonly kind: 'lost'; readonly sizeBytes: number }
-  | { readonly kind: 'unasked'; readonly why: string };
+  | { readonly kind: 'not-probed'; readonly why: string };
 
 /** The state of this computer's clock. */
 export interface LocalClock {

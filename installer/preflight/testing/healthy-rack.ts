@@ -68,9 +68,9 @@ export const observationOf = (at: number, more: Partial<TalosObservation> = {}):
 });
 
 const probesOfOne: MachineProbes = {
-  address: { kind: 'nobody' },
+  address: { kind: 'unused' },
   clock: { kind: 'measured', aheadOfUs: 20, roundTrip: 4, itsServer: { name: 'ntp.example', ahead: 3 } },
-  packets: { kind: 'through', sizeBytes: 1500 },
+  packets: { kind: 'delivered', sizeBytes: 1500 },
   bmc: { kind: 'answers', address: '10.1.0.11', why: 'Redfish 1.15.0' },
 };
 
@@ -121,11 +121,11 @@ export function rackSubject(more: {
     spec: (more.spec ?? ((same) => same))(healthySpec),
     rack: rackOf(...(more.observations ?? [1, 2, 3, 4].map((at) => observationOf(at)))),
     probes: {
-      vip: { kind: 'nobody' },
+      vip: { kind: 'unused' },
       ownClock: { isSynchronized: true, servers: [{ server: 'ntp.example', aheadOfServer: 3, roundTrip: 4 }] },
-      gateway: { kind: 'somebody', mac: mac(9) },
-      dns: { name: 'ghcr.io', answers: new Map([['10.0.0.1', { kind: 'knows', address: '140.82.0.1' }]]) },
-      image: { reference: 'ghcr.io/siderolabs/installer:v1.13.9', answer: { kind: 'there', digest: 'sha256:ab' } },
+      gateway: { kind: 'in-use', mac: mac(9) },
+      dns: { name: 'ghcr.io', answers: new Map([['10.0.0.1', { kind: 'resolved', address: '140.82.0.1' }]]) },
+      image: { reference: 'ghcr.io/siderolabs/installer:v1.13.9', answer: { kind: 'present', digest: 'sha256:ab' } },
       roundTrips: new Map([['cp-1', 2]]),
       ...more.probes,
     },

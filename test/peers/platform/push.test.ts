@@ -99,7 +99,7 @@ describe('rackwright platform push, to a real registry', () => {
     const hosts = { [registry]: { username: login.user, loaded: { password: new SecretText(login.password) } } };
     const { signal } = new AbortController();
     expect(await probeImage('example.test/racks/docker:main', { mirrors, hosts }, fetchHttp, signal)).toMatchObject({
-      kind: 'there',
+      kind: 'present',
     });
   });
 
