@@ -174,6 +174,13 @@ describe('chart workarounds', () => {
       );
   });
 
+  it('DRBD verifies with an algorithm that every supported Talos kernel has', () => {
+    expect(made('linstor', 'LinstorCluster')).toHaveProperty(
+      'spec.properties',
+      expect.arrayContaining([{ name: 'DrbdOptions/Net/verify-alg', value: 'crc32c' }]),
+    );
+  });
+
   it('the OnCall database does not block draining a single node', () => {
     expect(made('oncall', 'Cluster', 1)).toHaveProperty('spec.enablePDB', false);
   });
