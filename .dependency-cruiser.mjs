@@ -34,6 +34,12 @@ export default {
       'bin/adapters',
       'bin/demo',
     ]),
+    {
+      name: 'cluster-agent-never-wipes-restores-or-rotates',
+      severity: 'error',
+      from: { path: '^agent/daemon/in-cluster/run-cluster-agent\\.ts$' },
+      to: { path: '^agent/(node|recover|rotate)/|^agent/storage/.*/run-|^installer/run-', reachable: true },
+    },
     { name: 'no-cycles', severity: 'error', from: { pathNot: '^talos/gen/' }, to: { circular: true } },
     {
       name: 'core-imports-zod-only',

@@ -21,6 +21,7 @@ import { type CommandRun, startTestRack, type TestRack } from '../../sim/harness
 import { containerHost } from './agent/container-host.ts';
 import { issueTalosSecrets } from './agent/issue-talos-secrets.ts';
 import { type Container, type PodNode, preparePod } from './agent/prepare-pod.ts';
+import { readTable } from './agent/read-table.ts';
 import { startAgentCluster } from './agent/start-agent-cluster.ts';
 import type { ApiServer } from './agent/start-api-server.ts';
 import { startKubePrism } from './agent/start-kube-prism.ts';
@@ -124,6 +125,18 @@ describe('the cluster agent on a real API server', () => {
     await applyManifests(testRack, kube);
     const plan = await untilPhase(kube, 'AwaitingApproval');
     expect([plan['machines'], written()]).toEqual([6, [0, 0, 0, 0, 0, 0]]);
+    expect(await readTable(api, 'racks', 'demo')).toMatchObject({ Talos: 'v1.13.9', Level: 'manage' });
+    expect(await readTable(api, 'operations', 'demo')).toMatchObject({
+      Phase: 'AwaitingApproval',
+      Plan: plan['planHash'],
+      Machines: 6,
+    });
+    expect(await readTable(api, 'rackmachines', 'node-1')).toMatchObject({
+      Role: 'worker',
+      Talos: 'v1.13.8',
+      Reachable: true,
+      Cordoned: false,
+    });
     await annotate(kube, 'approve', String(plan['planHash']));
 
     await untilPhase(kube, 'Running');
