@@ -46,6 +46,13 @@ describe('the shared journal', () => {
       expect(journal.pastOf(step)).toEqual({ uncertain: true, confirmed: false, memory: { bootMark: 'one' } });
   });
 
+  it('writes nothing to the cluster for reading the machines before an upgrade', async () => {
+    const { alice, store } = await pair(1, 2);
+    await alice.journal.append({ type: 'step.confirmed', step: 'answer/node-1' });
+    await alice.sync();
+    expect((await store.list('journal')).size).toBe(0);
+  });
+
   it('orders a record after those that its writer had seen, even if its clock is behind', async () => {
     const { alice, bob } = await pair(9, 2);
     await alice.journal.append({ type: 'step.started', step });

@@ -75,7 +75,8 @@ function shardOf(record: JournalRecord): string | undefined {
     case 'step.started':
     case 'step.confirmed':
     case 'step.permitted':
-      return ofMachine(record.step.split('/')[1]);
+      // An upgrade reads every machine in a step of its own, before the plan is even shown.
+      return record.step.startsWith('answer/') ? undefined : ofMachine(record.step.split('/')[1]);
     case 'config.sent':
     case 'machine.frozen':
     case 'machine.removed':
