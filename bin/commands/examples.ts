@@ -42,6 +42,7 @@ export const examples: Readonly<Record<string, readonly string[]>> = {
   'cluster-agent run': ['cluster-agent run rack-1 --node cp-1'],
   'secrets public-key': ['secrets public-key'],
   'secrets rekey': ['secrets rekey', 'secrets rekey lab.yaml'],
+  'secrets claim': ['secrets claim', 'secrets claim lab.yaml'],
   'secrets export': ['secrets export secrets.yaml'],
   'journal verify': ['journal verify'],
   'journal show': ['journal show --machine cp-1', 'journal show lab.yaml -o yaml'],
