@@ -44,16 +44,23 @@ describe('read cache', () => {
     expect(reads).toEqual(['a', 'b', 'a']);
   });
 
-  it('serves the next request to a machine before the first to all others', async () => {
-    const order: string[] = [];
-    const readCache = new ReadCache({ monotonic: () => millis(0) });
-    const { talos } = readCache.cluster({ talos: (_, use) => use({} as TalosClient) } as ClusterAccess);
-    const visit = (name: string) =>
-      talos({ name } as MachineSpec, () => new Promise((resolve) => setImmediate(resolve, order.push(name))));
-    const names = Array.from({ length: 300 }, (_, at) => `m${at}`);
-    await readCache.during(() => Promise.all(names.map((name) => visit(name).then(() => visit(name)))));
-    expect(order.lastIndexOf('m0')).toBeLessThan(order.indexOf('m128'));
-  });
+  it.each(['after its first', 'after the first to all others'])(
+    'serves a request to a machine early if it is made %s',
+    async (when) => {
+      const order: string[] = [];
+      const readCache = new ReadCache({ monotonic: () => millis(0) });
+      const { talos } = readCache.cluster({ talos: (_, use) => use({} as TalosClient) } as ClusterAccess);
+      const visit = (name: string) =>
+        talos({ name } as MachineSpec, () => new Promise((resolve) => setImmediate(resolve, order.push(name))));
+      const names = Array.from({ length: 300 }, (_, at) => `m${at}`);
+      const requests = () =>
+        when === 'after its first'
+          ? names.map((name) => visit(name).then(() => visit(name)))
+          : [...names, ...names].map(visit);
+      await readCache.during(() => Promise.all(requests()));
+      expect(order.lastIndexOf('m0')).toBeLessThan(order.indexOf('m128'));
+    },
+  );
 
   it('lists nodes and pods once for all callers', async () => {
     const { asked: requests, readCache, kube } = setUp();

@@ -24,7 +24,8 @@ const bootEntryTypes: ReadonlySet<string> = new Set([resourceKinds.bootedEntries
  */
 export class ReadCache {
   readonly #clock: Pick<Clock, 'monotonic'>;
-  readonly #visited = new Set<string>();
+  /** Resolves when the first request to a machine has left the queue. */
+  readonly #visited = new Map<string, Promise<void>>();
   #answers: Map<string, Promise<unknown>> | undefined;
 
   constructor(clock: Pick<Clock, 'monotonic'>) {
@@ -74,10 +75,13 @@ export class ReadCache {
       ...access,
       talos: (entry, use) => {
         if (this.#answers === undefined) return access.talos(entry, use);
-        // A machine's gates do not queue behind the checks of all other machines, which its connection would not outlast.
-        const limit = this.#visited.has(entry.name) ? followUps : firstVisits;
         const visit = () => access.talos(entry, (client) => use(this.#talos(client)));
-        return limit(visit).finally(() => this.#visited.add(entry.name));
+        // All requests to a machine follow its first, before those to further machines, so that one connection serves them.
+        const visited = this.#visited.get(entry.name);
+        if (visited !== undefined) return visited.then(() => followUps(visit));
+        const started = Promise.withResolvers<undefined>();
+        this.#visited.set(entry.name, started.promise);
+        return firstVisits(() => followUps(started.resolve, undefined).then(visit));
       },
       etcdCluster: (entries, signal) =>
         this.#share(['etcd', entries.map(({ name }) => name)], () => access.etcdCluster(entries, signal)),

@@ -19,6 +19,7 @@ export async function ensureReleaseReady(
 ): Promise<void> {
   const { emit, stop: signal } = rack.options;
   const { nodes, usesIpvs } = await readKubernetes(rack);
+  const approvals = rack.journal.entries.filter(({ record }) => record.type === 'plan.approved');
   const missing: string[] = [];
   const notices = new Set<string>();
   for (const { entry, observation } of machines) {
@@ -42,7 +43,7 @@ export async function ensureReleaseReady(
       const modules = config === undefined ? [] : kernelModulesIn(config);
       missing.push(...missingOf({ ...facts, modules }).map((what) => `${entry.name} ${what}`));
     }
-    const dropped = undeclaredDrops(rack.options.rackFile.spec, entry, image, rack.journal.entries).map(
+    const dropped = undeclaredDrops(rack.options.rackFile.spec, entry, image, approvals).map(
       (one) => `siderolabs/${one}`,
     );
     if (dropped.length > 0)
